@@ -7,8 +7,6 @@ import org.HdrHistogram.Histogram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Tables of percentiles in milliseconds, as HdrHistogram prints them. For each, the library looks
 /// five times at all values that it could tell from each other; this looks at the samples, once.
@@ -50,26 +48,31 @@ final class PercentileTable {
         }
     }
 
+    /// So many samples are at a value, as far as the library tells values from each other.
+    private record Count(long value, long count) {}
+
     /// The table of some samples; there must be one at least.
     String of(Samples samples) {
-        var counts = new TreeMap<Long, Long>();
-        samples.counts()
-                .forEach((nanos, count) ->
-                        counts.merge(VALUES.highestEquivalentValue(nanos), count, Long::sum));
+        var counts = new ArrayList<Count>();
+        samples.forEach((nanos, count) -> {
+            long value = VALUES.highestEquivalentValue(nanos);
+            boolean isKnown = !counts.isEmpty() && counts.getLast().value == value;
+            counts.add(new Count(value, isKnown ? counts.removeLast().count + count : count));
+        });
         var table = new StringBuilder();
         table.append("       Value     Percentile TotalCount 1/(1-Percentile)\n\n");
         lines(counts, samples.count(), table);
         double mean = 0;
-        for (var value : counts.entrySet()) {
-            mean += VALUES.medianEquivalentValue(value.getKey()) * (double) value.getValue();
+        for (var it : counts) {
+            mean += VALUES.medianEquivalentValue(it.value) * (double) it.count;
         }
         mean /= samples.count();
         double squares = 0;
-        for (var value : counts.entrySet()) {
-            double deviation = VALUES.medianEquivalentValue(value.getKey()) - mean;
-            squares += deviation * deviation * value.getValue();
+        for (var it : counts) {
+            double deviation = VALUES.medianEquivalentValue(it.value) - mean;
+            squares += deviation * deviation * it.count;
         }
-        long most = counts.lastKey();
+        long most = counts.getLast().value;
         return table.append(
                         String.format(
                                 Locale.US,
@@ -88,14 +91,14 @@ final class PercentileTable {
                 .toString();
     }
 
-    private void lines(SortedMap<Long, Long> counts, long all, StringBuilder table) {
+    private void lines(List<Count> counts, long all, StringBuilder table) {
         int due = 0;
         long count = 0;
-        for (var value : counts.entrySet()) {
-            count += value.getValue();
-            var begin = padded(12, millis(value.getKey()));
-            var counted = padded(10, Long.toString(count));
+        for (var it : counts) {
+            count += it.count;
             while (ALL * count / all >= level(due).percent) {
+                var begin = padded(12, millis(it.value));
+                var counted = padded(10, Long.toString(count));
                 var level = level(due++);
                 table.append(begin).append(level.share).append(counted).append(level.tail);
                 if (count == all) {

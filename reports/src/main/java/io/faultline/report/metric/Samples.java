@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /// Spans of virtual time in nanoseconds, and the statistics of their distribution.
 ///
 /// Count, minimum, maximum and mean are exact. Percentiles are exact, too, up to [#EXACT] samples;
 /// beyond that they come from an HdrHistogram of three significant digits, that is, within 0.1 %.
-/// What is recorded or merged in which order makes no difference.
+/// What is recorded or merged in which order makes no difference. Several threads may read samples
+/// to which none is added any more.
 public final class Samples implements Measurement {
 
     /// Up to so many samples are kept one by one.
@@ -33,8 +35,32 @@ public final class Samples implements Measurement {
 
     // All samples, up to EXACT of them; afterwards they are in the histogram.
     private long[] exact = new long[8];
-    private boolean sorted = true;
     private Histogram histogram;
+
+    /// Made when it is first needed, and dropped with the next sample.
+    private Steps steps;
+
+    /// The distribution function. It never changes, so that several threads can read the samples.
+    ///
+    /// @param values those that occur, ascending, as [#counts] has them
+    /// @param upTo how many samples there are up to each of them
+    private record Steps(long[] values, long[] upTo) {
+        long count(int step) {
+            return upTo[step] - (step == 0 ? 0 : upTo[step - 1]);
+        }
+
+        /// @param rank of a sample, the smallest being 1
+        long value(long rank) {
+            int step = Arrays.binarySearch(upTo, rank);
+            return values[step >= 0 ? step : -step - 1];
+        }
+    }
+
+    /// Is told how often there is which sample.
+    @FunctionalInterface
+    public interface Counted {
+        void accept(long nanos, long count);
+    }
 
     /// Samples with the given values.
     public static Samples of(long... nanos) {
@@ -58,6 +84,7 @@ public final class Samples implements Measurement {
         if (nanos < 0) {
             throw new IllegalArgumentException("a span of time is not negative: " + nanos + "ns");
         }
+        steps = null;
         count++;
         min = Math.min(min, nanos);
         max = Math.max(max, nanos);
@@ -78,6 +105,7 @@ public final class Samples implements Measurement {
             }
             return;
         }
+        steps = null;
         spill();
         histogram.add(other.histogram);
         count += other.count;
@@ -97,7 +125,6 @@ public final class Samples implements Measurement {
         if (index == exact.length) {
             exact = Arrays.copyOf(exact, Math.min(2 * index, EXACT));
         }
-        sorted = sorted && (index == 0 || exact[index - 1] <= nanos);
         exact[index] = nanos;
     }
 
@@ -111,7 +138,13 @@ public final class Samples implements Measurement {
 
     private Histogram histogramOfExact() {
         var copy = new Histogram(DIGITS);
-        for (int i = 0; i < Math.min(count, EXACT); i++) {
+        int kept = (int) Math.min(count, EXACT);
+        long most = 0;
+        for (int i = 0; i < kept; i++) {
+            most = Math.max(most, exact[i]);
+        }
+        copy.recordValueWithCount(most, 0); // It grows once, and not again and again.
+        for (int i = 0; i < kept; i++) {
             copy.recordValue(exact[i]);
         }
         return copy;
@@ -196,15 +229,58 @@ public final class Samples implements Measurement {
     /// that an HdrHistogram does not tell from it.
     public SortedMap<Long, Long> counts() {
         var counts = new TreeMap<Long, Long>();
-        if (histogram == null) {
-            Arrays.stream(exact, 0, (int) count)
-                    .forEach(value -> counts.merge(value, 1L, Long::sum));
-        } else {
-            for (var bucket : histogram.recordedValues()) {
-                counts.put(bucket.getValueIteratedTo(), bucket.getCountAtValueIteratedTo());
+        forEach(counts::put);
+        return counts;
+    }
+
+    /// Goes through the [#counts], ascending.
+    public void forEach(Counted reader) {
+        var all = steps();
+        for (int i = 0; i < all.values.length; i++) {
+            reader.accept(all.values[i], all.count(i));
+        }
+    }
+
+    private Steps steps() {
+        var known = steps;
+        if (known == null) {
+            known = histogram == null ? stepsOfExact() : stepsOfHistogram();
+            steps = known;
+        }
+        return known;
+    }
+
+    private Steps stepsOfExact() {
+        var values = Arrays.copyOf(exact, (int) count);
+        Arrays.sort(values);
+        var upTo = new long[values.length];
+        int size = 0;
+        for (int i = 0; i < values.length; i++) {
+            if (i + 1 == values.length || values[i + 1] != values[i]) {
+                values[size] = values[i];
+                upTo[size++] = i + 1;
             }
         }
-        return counts;
+        return new Steps(Arrays.copyOf(values, size), Arrays.copyOf(upTo, size));
+    }
+
+    /// From the smallest sample on: the iterators of the library begin at 0, and most of a
+    /// histogram of nanoseconds lies below its samples.
+    private Steps stepsOfHistogram() {
+        var values = LongStream.builder();
+        var upTo = LongStream.builder();
+        long seen = 0;
+        long value = min - 1;
+        while (seen < count && value < max) {
+            value = histogram.highestEquivalentValue(value + 1);
+            long here = histogram.getCountAtValue(value);
+            if (here > 0) {
+                seen += here;
+                values.add(value);
+                upTo.add(seen);
+            }
+        }
+        return new Steps(values.build().toArray(), upTo.build().toArray());
     }
 
     /// The standard deviation of the distribution that the samples were drawn from, if they are
@@ -216,12 +292,13 @@ public final class Samples implements Measurement {
         }
         double mean = mean();
         double squares = 0;
-        for (var sample : counts().entrySet()) {
+        var all = steps();
+        for (int i = 0; i < all.values.length; i++) {
             double value =
                     histogram == null
-                            ? sample.getKey()
-                            : histogram.medianEquivalentValue(sample.getKey());
-            squares += sample.getValue() * (value - mean) * (value - mean);
+                            ? all.values[i]
+                            : histogram.medianEquivalentValue(all.values[i]);
+            squares += all.count(i) * (value - mean) * (value - mean);
         }
         return OptionalDouble.of(Math.sqrt(squares / (count - 1)));
     }
@@ -270,16 +347,16 @@ public final class Samples implements Measurement {
         if (count == 0) {
             throw new IllegalStateException("no sample has no percentiles");
         }
-        if (histogram != null) {
-            return Math.clamp(histogram.getValueAtPercentile(percent), min, max);
+        if (histogram != null && percent == 0) {
+            return min;
         }
-        if (!sorted) {
-            Arrays.sort(exact, 0, (int) count);
-            sorted = true;
-        }
-        // 99.9 % of 1000 is 999, and not the 999.0000000000001 of floating point.
-        long rank = (long) Math.ceil(Math.nextDown(percent / 100 * count));
-        return exact[(int) Math.clamp(rank, 1, count) - 1];
+        // 99.9 % of 1000 is 999, and not the 999.0000000000001 of floating point. The rank in a
+        // histogram is rounded as HdrHistogram does it, so that its tools give the same figures.
+        double rank =
+                histogram == null
+                        ? Math.nextDown(percent / 100 * count)
+                        : Math.nextDown(percent) * count / 100;
+        return Math.min(steps().value(Math.clamp((long) Math.ceil(rank), 1, count)), max);
     }
 
     private double mean() {

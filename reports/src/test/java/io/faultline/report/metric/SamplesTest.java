@@ -9,6 +9,10 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
 
 class SamplesTest {
 
@@ -51,6 +55,55 @@ class SamplesTest {
         assertThat(samples.percentile(100)).isEqualTo(100_000_000_000L);
         assertThat(samples.value(Statistic.Plain.MIN)).hasValue(1_000_000);
         assertThat(samples.histogram().getTotalCount()).isEqualTo(100_000);
+    }
+
+    @Test
+    void manySamplesHaveThePercentilesThatHdrHistogramGives() {
+        var random = new Random(38);
+        for (int count : List.of(Samples.EXACT + 1, 2000, 10_000)) {
+            var samples = Samples.of(random.longs(count, 0, 3_000_000).map(n -> n * n).toArray());
+            var histogram = samples.histogram();
+            long min = (long) samples.value(Statistic.Plain.MIN).orElseThrow();
+            long max = (long) samples.value(Statistic.Plain.MAX).orElseThrow();
+            for (int tenths = 0; tenths <= 1000; tenths++) {
+                double percent = tenths / 10.0;
+                assertThat(samples.percentile(percent))
+                        .as("p%s of %s", percent, count)
+                        .isEqualTo(Math.clamp(histogram.getValueAtPercentile(percent), min, max));
+            }
+        }
+    }
+
+    @Test
+    void samplesThatComeAfterAQuestionCountInTheNextAnswer() {
+        var samples = Samples.of(2, 1);
+        assertThat(samples.percentile(100)).isEqualTo(2);
+        samples.add(3);
+        assertThat(samples.percentile(100)).isEqualTo(3);
+        samples.add(Samples.of(LongStream.generate(() -> 7).limit(Samples.EXACT + 1).toArray()));
+        assertThat(samples.percentile(50)).isEqualTo(7);
+    }
+
+    /// The reports of a run are written side by side.
+    @Test
+    void threadsThatReadAtOnceLeaveTheSamplesAsTheyAre() throws Exception {
+        var random = new Random(38);
+        var together = new CyclicBarrier(2);
+        try (var threads = Executors.newFixedThreadPool(2)) {
+            for (int round = 0; round < 200; round++) {
+                var values = random.longs(Samples.EXACT, 0, Integer.MAX_VALUE).toArray();
+                var samples = Samples.of(values);
+                Callable<Long> median =
+                        () -> {
+                            together.await();
+                            return samples.percentile(50);
+                        };
+                for (var answer : threads.invokeAll(List.of(median, median))) {
+                    assertThat(answer.get()).isEqualTo(Samples.of(values).percentile(50));
+                }
+                assertThat(samples.encode()).isEqualTo(Samples.of(values).encode());
+            }
+        }
     }
 
     @Test
