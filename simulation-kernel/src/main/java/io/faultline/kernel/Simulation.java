@@ -182,6 +182,11 @@ public final class Simulation {
     }
 
     private static Simulation ofThread(Thread thread, Object wanted) {
+        if (last != null) {
+            // Several threads run simulations. To look at that of another one, which changes it all
+            // the time, would slow both down.
+            last = null;
+        }
         var simulation = LAST[place(thread)];
         if (simulation != null && simulation.user == thread) {
             return simulation;
