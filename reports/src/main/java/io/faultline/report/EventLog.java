@@ -1,12 +1,5 @@
 package io.faultline.report;
 
-import io.faultline.kernel.Trace;
-
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.SerializableString;
-import tools.jackson.core.exc.JacksonIOException;
-import tools.jackson.core.io.SerializedString;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,53 +22,17 @@ public record EventLog() implements Report {
     /// Up to this size the file is not compressed.
     public static final int PLAIN_BYTES = 1 << 20;
 
-    // As they are written, which is done for every observation.
-    private static final SerializableString INDEX = new SerializedString("i");
-    private static final SerializableString TIME = new SerializedString("t");
-    private static final SerializableString AT = new SerializedString("at");
-    private static final SerializableString ACTOR = new SerializedString("actor");
-    private static final SerializableString KIND = new SerializedString("kind");
-    private static final SerializableString WHAT = new SerializedString("what");
-    private static final SerializableString CAUSE = new SerializedString("cause");
-
     @Override
     public Path write(Result result, Path folder) throws IOException {
         var out = new Compressing(folder);
         try {
-            try (out;
-                    var json = Json.compact(out)) {
-                for (var entry : result.trace()) {
-                    line(json, entry);
-                }
+            try (out) {
+                EventLines.write(result.trace(), out);
             }
             return out.finish();
-        } catch (JacksonIOException e) {
-            throw e.getCause();
         } finally {
             Files.deleteIfExists(out.part);
         }
-    }
-
-    private static void line(JsonGenerator json, Trace.Entry entry) {
-        json.writeStartObject();
-        json.writeName(INDEX);
-        json.writeNumber(entry.index());
-        json.writeName(TIME);
-        json.writeNumber(entry.time().nanos());
-        json.writeName(AT);
-        json.writeString(entry.time().toString());
-        json.writeName(ACTOR);
-        json.writeString(entry.actor());
-        json.writeName(KIND);
-        json.writeString(RecordJson.kind(entry.what()));
-        json.writeName(WHAT);
-        RecordJson.write(json, entry.what());
-        if (entry.cause() != Trace.NO_CAUSE) {
-            json.writeName(CAUSE);
-            json.writeNumber(entry.cause());
-        }
-        json.writeEndObject();
-        json.writeRaw('\n');
     }
 
     /// Keeps what is written in memory until it is too much, and then sends it through gzip. Only

@@ -1,7 +1,7 @@
 package io.faultline.report;
 
+import io.faultline.kernel.Accessor;
 import io.faultline.kernel.SimTime;
-import io.faultline.kernel.Usually;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
@@ -12,13 +12,8 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 
 import java.io.ByteArrayOutputStream;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +45,9 @@ public final class RecordJson {
         return SHAPES.get(record.getClass()).kind();
     }
 
-    /// Writes an observation, or what proves a finding, as an object.
-    static void write(JsonGenerator json, Object record) {
-        value(json, record, false);
+    /// Writes an observation, or a part of one.
+    static void write(JsonGenerator json, Object observed) {
+        value(json, observed, false);
     }
 
     /// Writes a value of a result: an object, a record, a map, a list, a text, a number or a truth
@@ -83,8 +78,9 @@ public final class RecordJson {
     private static void record(JsonGenerator json, Record record, boolean inResult) {
         json.writeStartObject();
         for (var component : SHAPES.get(record.getClass()).components()) {
-            var value = component.of(record);
-            if (!value.equals(component.usual()) && !(inResult && Optional.empty().equals(value))) {
+            var value = component.accessor().value(record);
+            if (!component.accessor().isUsual(value)
+                    && !(inResult && Optional.empty().equals(value))) {
                 json.writeName(inResult ? component.name() : component.kebab());
                 value(json, value, inResult);
             }
@@ -132,47 +128,18 @@ public final class RecordJson {
     /// What is written of a record class.
     private record Shape(SerializableString kind, List<Component> components) {
         static Shape of(Class<?> type) {
-            if (!type.isRecord()) {
-                throw new IllegalArgumentException(type.getName() + " is not a record");
-            }
             return new Shape(
                     new SerializedString(Kind.name(type)),
-                    Arrays.stream(type.getRecordComponents()).map(Component::of).toList());
+                    Accessor.of(type).stream().map(Component::of).toList());
         }
     }
 
-    /// @param usual the value that is not worth a word; null if any is
-    private record Component(
-            SerializableString name,
-            SerializableString kebab,
-            MethodHandle accessor,
-            Integer usual) {
-        private static final MethodType READ = MethodType.methodType(Object.class, Object.class);
-
-        static Component of(RecordComponent component) {
-            try {
-                var method = component.getAccessor();
-                method.setAccessible(true);
-                var handle = MethodHandles.lookup().unreflect(method).asType(READ);
-                var usually = component.getAnnotation(Usually.class);
-                return new Component(
-                        new SerializedString(component.getName()),
-                        new SerializedString(Kind.kebab(component.getName())),
-                        handle,
-                        usually == null ? null : usually.value());
-            } catch (IllegalAccessException e) {
-                throw new IllegalArgumentException("cannot read " + component, e);
-            }
-        }
-
-        Object of(Object record) {
-            try {
-                return (Object) accessor.invokeExact(record);
-            } catch (RuntimeException | Error e) {
-                throw e;
-            } catch (Throwable e) {
-                throw new IllegalStateException("cannot read " + record, e);
-            }
+    private record Component(SerializableString name, SerializableString kebab, Accessor accessor) {
+        static Component of(Accessor accessor) {
+            return new Component(
+                    new SerializedString(accessor.name()),
+                    new SerializedString(Kind.kebab(accessor.name())),
+                    accessor);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.kernel;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /// A point in virtual time, counted in nanoseconds from the start of the run.
@@ -14,6 +15,7 @@ public record SimTime(long nanos) implements Comparable<SimTime> {
     public static final SimTime ZERO = new SimTime(0);
 
     private static final int NANOS_PER_SECOND = 1_000_000_000;
+    private static final int LONGEST_TEXT = "-9223372036.854775808s".length();
 
     public SimTime {
         if (nanos < 0) {
@@ -49,6 +51,17 @@ public record SimTime(long nanos) implements Comparable<SimTime> {
         return Long.compare(nanos, other.nanos);
     }
 
+    // As a record has them by itself, but without the code that the JVM would make at every start.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof SimTime it && nanos == it.nanos;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(nanos);
+    }
+
     @Override
     public String toString() {
         return format(nanos);
@@ -56,13 +69,27 @@ public record SimTime(long nanos) implements Comparable<SimTime> {
 
     /// Writes a number of nanoseconds as this class prints it; spans may be negative.
     public static String format(long nanos) {
-        var magnitude = Math.abs(nanos);
-        var digits = Long.toString(NANOS_PER_SECOND + magnitude % NANOS_PER_SECOND).substring(1);
-        int end = digits.length();
-        while (end > 3 && digits.charAt(end - 1) == '0') {
-            end--;
+        long seconds = Math.abs(nanos / NANOS_PER_SECOND);
+        int fraction = (int) Math.abs(nanos % NANOS_PER_SECOND);
+        var text = new byte[LONGEST_TEXT];
+        int at = text.length;
+        text[--at] = 's';
+        int digits = 9;
+        for (; digits > 3 && fraction % 10 == 0; digits--) {
+            fraction /= 10;
         }
-        var sign = nanos < 0 ? "-" : "";
-        return sign + magnitude / NANOS_PER_SECOND + "." + digits.substring(0, end) + "s";
+        for (; digits > 0; digits--) {
+            text[--at] = (byte) ('0' + fraction % 10);
+            fraction /= 10;
+        }
+        text[--at] = '.';
+        do {
+            text[--at] = (byte) ('0' + seconds % 10);
+            seconds /= 10;
+        } while (seconds > 0);
+        if (nanos < 0) {
+            text[--at] = '-';
+        }
+        return new String(text, at, text.length - at, StandardCharsets.ISO_8859_1);
     }
 }

@@ -53,6 +53,7 @@ public final class Trace implements Iterable<Trace.Entry> {
     private final List<Entry> kept = new ArrayList<>();
     private final List<Block> blocks = new ArrayList<>(); // of the entries from KEPT on
     private Observation[] recent;
+    private int[] recentHashes; // so that an observation that differs is not fetched from memory
     private int size;
 
     // Where the observations of each class are; the order of classes makes no difference.
@@ -104,7 +105,10 @@ public final class Trace implements Iterable<Trace.Entry> {
         int at = size & BLOCK - 1;
         if (at == 0) {
             blocks.add(new Block());
-            recent = recent == null ? new Observation[BLOCK] : recent;
+            if (recent == null) {
+                recent = new Observation[BLOCK];
+                recentHashes = new int[BLOCK];
+            }
         }
         var block = blocks.getLast();
         block.times[at] = entry.time().nanos();
@@ -118,11 +122,11 @@ public final class Trace implements Iterable<Trace.Entry> {
     private Observation shared(Observation what) {
         int hash = what.hashCode();
         int place = (hash ^ hash >>> BLOCK_BITS ^ hash >>> 2 * BLOCK_BITS) & BLOCK - 1;
-        var earlier = recent[place];
-        if (what.equals(earlier)) {
-            return earlier;
+        if (recentHashes[place] == hash && what.equals(recent[place])) {
+            return recent[place];
         }
         recent[place] = what;
+        recentHashes[place] = hash;
         return what;
     }
 

@@ -1,0 +1,194 @@
+package io.faultline.report;
+
+import io.faultline.kernel.Accessor;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.io.NumberOutput;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Writes the lines of the [EventLog].
+///
+/// Most of a line is names that other lines have, too. [RecordJson] encodes each of them once, and
+/// a line is put together from these pieces and its numbers.
+final class EventLines {
+
+    private static final int BUFFER = 1 << 16;
+
+    /// The most bytes that a whole number takes.
+    private static final int NUMBER = 20;
+
+    /// So many names are kept encoded. Actors and partitions of larger systems are encoded anew.
+    private static final int MOST_NAMES = 1 << 18;
+
+    private static final byte[] INDEX = ascii("{\"i\":");
+    private static final byte[] TIME = ascii(",\"t\":");
+    private static final byte[] AT = ascii(",\"at\":\"");
+    private static final byte[] ACTOR = ascii("\",\"actor\":");
+    private static final byte[] CAUSE = ascii("},\"cause\":");
+    private static final byte[] NO_CAUSE = ascii("}");
+    private static final byte[] END = ascii("}\n");
+    private static final byte[] COMMA = ascii(",");
+
+    private final OutputStream out;
+    private final byte[] buffer = new byte[BUFFER];
+    private int filled;
+
+    private final ByteArrayOutputStream encoded;
+    private final JsonGenerator json;
+    private final Map<Object, byte[]> names = new HashMap<>(); // looked up, never iterated
+    private final Map<Class<?>, Shape> shapes = new HashMap<>(); // looked up, never iterated
+
+    /// What all lines of one kind of observation have.
+    private final class Shape {
+        private final byte[] kind;
+        private final Accessor[] components;
+        private final byte[][] keys;
+
+        Shape(Class<?> type) {
+            kind = utf8(",\"kind\":" + quoted(Kind.name(type)) + ",\"what\":{");
+            components = Accessor.of(type).toArray(Accessor[]::new);
+            keys = new byte[components.length][];
+            for (int i = 0; i < keys.length; i++) {
+                keys[i] = utf8(quoted(Kind.kebab(components[i].name())) + ":");
+            }
+        }
+    }
+
+    private EventLines(OutputStream out, ByteArrayOutputStream encoded, JsonGenerator json) {
+        this.out = out;
+        this.encoded = encoded;
+        this.json = json;
+    }
+
+    /// Writes a line for each entry of a trace.
+    static void write(Trace trace, OutputStream out) throws IOException {
+        var encoded = new ByteArrayOutputStream();
+        try (var json = Json.compact(encoded)) {
+            var lines = new EventLines(out, encoded, json);
+            for (int i = 0; i < trace.size(); i++) {
+                lines.line(trace.get(i));
+            }
+            lines.flush();
+        }
+    }
+
+    private void line(Trace.Entry entry) throws IOException {
+        put(INDEX);
+        put(entry.index());
+        put(TIME);
+        put(entry.time().nanos());
+        put(AT);
+        put(ascii(entry.time().toString()));
+        put(ACTOR);
+        put(name(entry.actor()));
+        observation(entry.what());
+        if (entry.cause() == Trace.NO_CAUSE) {
+            put(NO_CAUSE);
+        } else {
+            put(CAUSE);
+            put(entry.cause());
+        }
+        put(END);
+    }
+
+    private void observation(Object what) throws IOException {
+        var shape = shapes.get(what.getClass());
+        if (shape == null) {
+            shape = new Shape(what.getClass());
+            shapes.put(what.getClass(), shape);
+        }
+        put(shape.kind);
+        boolean isFirst = true;
+        for (int i = 0; i < shape.components.length; i++) {
+            var value = shape.components[i].value(what);
+            if (!shape.components[i].isUsual(value)) {
+                if (!isFirst) {
+                    put(COMMA);
+                }
+                isFirst = false;
+                put(shape.keys[i]);
+                value(value);
+            }
+        }
+    }
+
+    private void value(Object value) throws IOException {
+        if (value instanceof PartitionId || value instanceof NodeId || value instanceof Enum) {
+            put(name(value));
+        } else if (value instanceof Duration span) {
+            put(span.toNanos());
+        } else if (value instanceof SimTime time) {
+            put(time.nanos());
+        } else if (value instanceof Long || value instanceof Integer) {
+            put(((Number) value).longValue());
+        } else {
+            put(encode(value));
+        }
+    }
+
+    private byte[] name(Object name) {
+        var known = names.get(name);
+        if (known == null) {
+            known = encode(name);
+            if (names.size() < MOST_NAMES) {
+                names.put(name, known);
+            }
+        }
+        return known;
+    }
+
+    private String quoted(String text) {
+        return new String(encode(text), StandardCharsets.UTF_8);
+    }
+
+    private byte[] encode(Object value) {
+        encoded.reset();
+        RecordJson.write(json, value);
+        json.flush();
+        return encoded.toByteArray();
+    }
+
+    private void put(long number) throws IOException {
+        if (filled > BUFFER - NUMBER) {
+            flush();
+        }
+        filled = NumberOutput.outputLong(number, buffer, filled);
+    }
+
+    private void put(byte[] bytes) throws IOException {
+        if (bytes.length > BUFFER - filled) {
+            flush();
+        }
+        if (bytes.length > BUFFER) {
+            out.write(bytes);
+        } else {
+            System.arraycopy(bytes, 0, buffer, filled, bytes.length);
+            filled += bytes.length;
+        }
+    }
+
+    private void flush() throws IOException {
+        out.write(buffer, 0, filled);
+        filled = 0;
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
