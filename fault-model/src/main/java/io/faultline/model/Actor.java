@@ -86,7 +86,7 @@ public abstract class Actor implements Endpoint, Resident {
 
     /// Sends a message to an actor on this or another node.
     protected final void send(Actor to, Message message) {
-        host.network().send(host, to, message);
+        host.network().send(host, to.host, to, message);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.faultline.model.cluster;
 
+import java.util.Objects;
+
 /// Names a node, a machine that hosts partitions or the coordinator.
 ///
 /// @param name unique in its cluster, such as `n3` or `coordinator`
@@ -7,6 +9,17 @@ public record NodeId(String name) implements Comparable<NodeId> {
     @Override
     public int compareTo(NodeId other) {
         return name.compareTo(other.name);
+    }
+
+    // As a record has them by itself, but without the code that the JVM would make at every start.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId it && Objects.equals(name, it.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hashCode(name);
     }
 
     @Override

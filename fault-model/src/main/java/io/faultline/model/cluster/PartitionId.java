@@ -16,6 +16,17 @@ public record PartitionId(int rank) implements Comparable<PartitionId> {
         return Integer.compare(rank, other.rank);
     }
 
+    // As a record has them by itself, but without the code that the JVM would make at every start.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PartitionId it && rank == it.rank;
+    }
+
+    @Override
+    public int hashCode() {
+        return rank;
+    }
+
     @Override
     public String toString() {
         return "P" + rank;

@@ -22,8 +22,7 @@ public record Envelope(
         boolean isCopy) {
 
     /// A message that is sent for the first time, now.
-    static Envelope of(Host from, Endpoint to, Message message, long now) {
-        var at = to.host();
+    static Envelope of(Host from, Host at, Endpoint to, Message message, long now) {
         return new Envelope(
                 from, at, to, message, from.incarnation(), at.incarnation(), now, 1, false, false);
     }

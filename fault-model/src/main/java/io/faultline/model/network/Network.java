@@ -192,7 +192,14 @@ public class Network {
     /// Sends a message now.
     @NonEvent
     public void send(Host from, Endpoint to, Message message) {
-        dispatch(Envelope.of(from, to, message, simulation.localClock()));
+        send(from, to.host(), to, message);
+    }
+
+    /// Sends a message now, where the sender knows the host of the receiver: to ask an endpoint of
+    /// any class for it takes a twentieth of the time of a message.
+    @NonEvent
+    public void send(Host from, Host at, Endpoint to, Message message) {
+        dispatch(Envelope.of(from, at, to, message, simulation.localClock()));
     }
 
     /// A reliable channel tries again.

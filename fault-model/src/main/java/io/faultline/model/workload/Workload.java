@@ -49,8 +49,6 @@ public record Workload(
                 Optional<Flush> flush)
         implements Part {
 
-    private static final Probability ALL = new Probability(1);
-
     public Workload {
         schedule = List.copyOf(schedule);
         from = List.copyOf(from);
@@ -90,7 +88,7 @@ public record Workload(
 
     /// Whether there are operations that only read.
     boolean hasReads() {
-        return !writes.equals(ALL);
+        return writes.value() < 1;
     }
 
     @Override
