@@ -107,11 +107,12 @@ public final class Html {
         html.raw(head.markup());
         html.element("title", title);
         html.raw("<style>" + style + "</style>\n</head>\n<body>\n");
-        html.raw(Paint.of(style).on(resource("patterns.svg")));
+        var paint = Paint.of(style);
+        html.raw(paint.on(resource("patterns.svg")));
         html.raw("<main>\n");
         var content = part();
         main.accept(content);
-        html.raw(Paint.of(style).on(content.toString()));
+        html.raw(paint.on(content.toString()));
         html.raw("</main>\n");
         data.ifPresent(json -> {
             html.raw("<script type=\"application/json\" id=\"run-data\">");

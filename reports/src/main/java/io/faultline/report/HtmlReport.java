@@ -378,7 +378,7 @@ public record HtmlReport() implements Report {
         var first = new ArrayList<Trace.Entry>();
         var last = new ArrayDeque<Trace.Entry>();
         int all = 0;
-        for (var entry : result.reading()) {
+        for (var entry : Narration.candidates(result.reading())) {
             if (Narration.of(entry.what()).isPresent()) {
                 all++;
                 if (first.size() < head) {

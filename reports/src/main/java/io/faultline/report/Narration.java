@@ -1,6 +1,7 @@
 package io.faultline.report;
 
 import io.faultline.kernel.Observation;
+import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.Observed.OwnObservation;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -37,6 +38,17 @@ public record Narration(Topic topic, Supplier<String> sentence) {
             case Observed observed -> Wording.of(observed);
             default -> Optional.of(other(observation));
         };
+    }
+
+    /// The entries of a trace that may be worth a sentence. Most are of kinds that never are.
+    public static Iterable<Trace.Entry> candidates(Trace trace) {
+        return trace.from(
+                0,
+                kind ->
+                        !Observed.class.isAssignableFrom(kind)
+                                || OwnObservation.class.isAssignableFrom(kind)
+                                || kind == Printed.class
+                                || Wording.of(kind).isPresent());
     }
 
     private static Narration other(Object what) {

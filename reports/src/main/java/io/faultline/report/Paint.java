@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Paints the drawings of a page by attributes as well as by classes. Servers that show files of
@@ -26,12 +27,9 @@ record Paint(List<Map.Entry<String, Map<String, String>>> attributes) {
     static Paint of(String style) {
         var colours = new HashMap<String, String>(); // never iterated
         // The colours for the dark follow those for the light.
-        COLOUR.matcher(style)
-                .results()
-                .forEach(it -> colours.putIfAbsent(it.group(1), it.group(2)));
+        matches(COLOUR, "--", style).forEach(it -> colours.putIfAbsent(it.group(1), it.group(2)));
         var attributes = new ArrayList<Map.Entry<String, Map<String, String>>>();
-        RULE.matcher(style)
-                .results()
+        matches(RULE, ".", style)
                 .forEach(rule -> {
                     var painted = new LinkedHashMap<String, String>();
                     PAINT.matcher(rule.group(2))
@@ -50,9 +48,30 @@ record Paint(List<Map.Entry<String, Map<String, String>>> attributes) {
     /// Adds the attributes to the elements of a page.
     String on(String markup) {
         var known = new HashMap<String, String>(); // never iterated
-        return CLASS.matcher(markup)
-                .replaceAll(
-                        it -> it.group() + known.computeIfAbsent(it.group(1), this::attributes));
+        var painted = new StringBuilder();
+        int copied = 0;
+        for (var it : matches(CLASS, " class=\"", markup)) {
+            painted.append(markup.substring(copied, it.end()));
+            painted.append(known.computeIfAbsent(it.group(1), this::attributes));
+            copied = it.end();
+        }
+        return painted.append(markup.substring(copied)).toString();
+    }
+
+    /// The matches of a pattern that all begin with the same text. To look for that text takes a
+    /// fraction of the time that it takes to try the pattern everywhere.
+    private static List<MatchResult> matches(Pattern pattern, String beginning, String text) {
+        var matches = new ArrayList<MatchResult>();
+        var matcher = pattern.matcher(text);
+        int at = text.indexOf(beginning);
+        while (at >= 0) {
+            boolean isMatch = matcher.region(at, text.length()).lookingAt();
+            if (isMatch) {
+                matches.add(matcher.toMatchResult());
+            }
+            at = text.indexOf(beginning, isMatch ? matcher.end() : at + 1);
+        }
+        return matches;
     }
 
     private String attributes(String classes) {

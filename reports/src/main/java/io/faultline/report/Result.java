@@ -91,7 +91,8 @@ public record Result(
 
     /// The metric of that name, or of which a part has that name.
     public Metric metric(String name) {
-        var whole = name.replaceFirst("\\{.*", "");
+        int brace = name.indexOf('{');
+        var whole = brace < 0 ? name : name.substring(0, brace);
         return own.stream()
                 .filter(metric -> metric.key().equals(whole))
                 .findFirst()

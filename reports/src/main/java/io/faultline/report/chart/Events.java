@@ -13,6 +13,7 @@ import io.faultline.report.Narration;
 import tools.jackson.core.JsonGenerator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,8 @@ final class Events {
         this.sentenceOf = new int[trace.size()];
         Map<String, Integer> numbers = new HashMap<>(); // looked up, never iterated
         var ignored = new StringBuilder();
-        for (var entry : trace) {
+        Arrays.fill(sentenceOf, -1);
+        for (var entry : Narration.candidates(trace)) {
             sentenceOf[entry.index()] =
                     Narration.of(entry.what())
                             .map(said -> {
@@ -135,16 +137,17 @@ final class Events {
         int events = 0;
         int lastIndex = 0;
         long lastTime = 0;
-        for (var entry : trace) {
-            int index = entry.index();
+        for (int index = 0; index < eventOf.length; index++) {
+            var entry = trace.get(index);
             int cause = entry.cause() == Trace.NO_CAUSE ? 0 : eventOf[entry.cause()];
-            if (entry.what() instanceof StatusChanged(var id, _, var to, _)
+            int number = sentenceOf[index];
+            if (number >= 0
+                    && entry.what() instanceof StatusChanged(var id, _, var to, _)
                     && to != PartitionStatus.HEALTHY) {
                 // A detector hears nothing, and that has no cause in the trace.
                 cause = Math.max(cause, downs.getOrDefault(id, 0));
             }
             eventOf[index] = cause;
-            int number = sentenceOf[index];
             if (number < 0 || sentences.get(number).written++ >= limit) {
                 continue;
             }

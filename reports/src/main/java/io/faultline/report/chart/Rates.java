@@ -10,6 +10,7 @@ import io.faultline.model.observation.RequestObserved;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 
+import java.time.Duration;
 import java.util.Arrays;
 
 /// What clients had of the system over time. Where clients are actors, their requests count, and
@@ -22,6 +23,7 @@ import java.util.Arrays;
 /// @param tail the 99th percentile
 record Rates(SimTime window, int[] done, int[] failed, long[] median, long[] tail) {
 
+    private static final int FEW = 16;
     private static final int MOST_STEPS = 400;
     private static final int LEAST_SECONDS = 20;
     private static final long MILLI = 1_000_000;
@@ -33,31 +35,27 @@ record Rates(SimTime window, int[] done, int[] failed, long[] median, long[] tai
         boolean areAsked = trace.has(RequestObserved.class);
         int[] done = new int[steps];
         int[] failed = new int[steps];
-        for (var entry : trace) {
-            var what = entry.what();
+        var latencies = new long[steps][0];
+        for (var entry : trace.only(areAsked ? RequestAnswered.class : OperationCompleted.class)) {
             int step = (int) (entry.time().nanos() / window);
-            if (latency(what, areAsked) >= 0) {
-                done[step]++;
-            } else if (hasFailed(what, areAsked)) {
-                failed[step]++;
+            if (done[step] == latencies[step].length) {
+                latencies[step] = Arrays.copyOf(latencies[step], 2 * done[step] + FEW);
             }
+            latencies[step][done[step]++] = latency(entry.what()).toNanos();
         }
-        var latencies = new long[steps][];
-        Arrays.setAll(latencies, step -> new long[done[step]]);
-        int[] filled = new int[steps];
-        for (var entry : trace) {
-            long latency = latency(entry.what(), areAsked);
-            if (latency >= 0) {
-                int step = (int) (entry.time().nanos() / window);
-                latencies[step][filled[step]++] = latency;
-            }
+        for (var entry :
+                areAsked
+                        ? trace.only(RequestFailed.class)
+                        : trace.only(OperationRejected.class, OperationLost.class)) {
+            failed[(int) (entry.time().nanos() / window)]++;
         }
         long[] median = new long[steps];
         long[] tail = new long[steps];
         for (int step = 0; step < steps; step++) {
-            Arrays.sort(latencies[step]);
-            median[step] = percentile(latencies[step], 50);
-            tail[step] = percentile(latencies[step], 99);
+            var sorted = Arrays.copyOf(latencies[step], done[step]);
+            Arrays.sort(sorted);
+            median[step] = percentile(sorted, 50);
+            tail[step] = percentile(sorted, 99);
         }
         return new Rates(new SimTime(window), done, failed, median, tail);
     }
@@ -77,18 +75,10 @@ record Rates(SimTime window, int[] done, int[] failed, long[] median, long[] tai
         }
     }
 
-    private static long latency(Observation what, boolean areAsked) {
-        return switch (what) {
-            case OperationCompleted done when !areAsked -> done.latency().toNanos();
-            case RequestAnswered answered -> answered.latency().toNanos();
-            default -> -1;
-        };
-    }
-
-    private static boolean hasFailed(Observation what, boolean areAsked) {
-        return areAsked
-                ? what instanceof RequestFailed
-                : what instanceof OperationRejected || what instanceof OperationLost;
+    private static Duration latency(Observation done) {
+        return done instanceof RequestAnswered answered
+                ? answered.latency()
+                : ((OperationCompleted) done).latency();
     }
 
     private static long percentile(long[] sorted, int percent) {
