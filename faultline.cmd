@@ -86,10 +86,13 @@ if exist "%root%faultline.aot" (
 set "load="
 if exist "%stored%" set load="-XX:AOTCache=%stored%"
 
-rem The second compiler pays off after a few seconds. Until then it is in the way of the first one; and so is code that
-rem is made for reflection.
-set "compiler="
-call :short %* && set "compiler=-XX:TieredStopAtLevel=1 -XX:Tier3BackEdgeThreshold=3000 -Djdk.reflect.useNativeAccessorOnly=true"
+rem A run spends most of its first seconds on compiling, and on code that is made for reflection. One that is known to be
+rem short does without the second compiler. Others take from the cache which methods to compile at once, and leave those
+rem with the first compiler until they have been called 131072 times. Searches and the like gain nothing by that.
+set "untrained=-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+set "compiler=%untrained%"
+if "%~1"=="run" set "compiler=-XX:Tier2InvokeNotifyFreqLog=17 -XX:Tier2BackedgeNotifyFreqLog=20 -Djdk.reflect.useNativeAccessorOnly=true"
+call :short %* && set "compiler=%untrained% -XX:TieredStopAtLevel=1 -XX:Tier3BackEdgeThreshold=3000 -Djdk.reflect.useNativeAccessorOnly=true"
 "%jdk%\bin\java.exe" %collector% %compiler% %load% "%store%" -Xlog:disable "-Xlog:all=error,cds*=off,aot*=off:stderr" -Djava.awt.headless=true %FAULTLINE_JAVA_OPTS% -jar "%jar%" %*
 exit /b %errorlevel%
 

@@ -32,17 +32,15 @@ class WithRuntime {
                 "--no-header-files",
                 "--no-man-pages",
                 "--output=" + installed.resolve("runtime"));
-        // The variable has words, so the path in it must have no space.
+        // The variable has words, so the path in it must have no space. StartCache has the reason
+        // for the level, and says what is rehearsed.
         run(
                 installed,
                 "env",
-                "FAULTLINE_JAVA_OPTS=-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining"
+                "FAULTLINE_JAVA_OPTS=-XX:TieredStopAtLevel=2 -Dfaultline.rehearsal=true"
                         + " -XX:AOTCacheOutput=faultline.aot",
                 "./faultline",
-                "run",
-                "three-regions",
-                "--quiet",
-                "--out=" + folder.resolve("rehearsal"));
+                "run");
         run(
                 folder,
                 "tar",

@@ -1,7 +1,5 @@
 package io.faultline.report;
 
-import io.faultline.report.chart.Figure;
-
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -33,23 +31,6 @@ public sealed interface Report
     /// All reports.
     static List<Report> all() {
         return Kinds.of(Report.class);
-    }
-
-    /// Has another thread load what reports are drawn with, if there is a processor for it: that
-    /// takes as long as many a run, which can be made meanwhile.
-    static void prepare() {
-        if (Runtime.getRuntime().availableProcessors() > 1) {
-            Thread.ofPlatform()
-                    .daemon()
-                    .name("figures")
-                    .start(() -> {
-                        try {
-                            Figure.prepare();
-                        } catch (RuntimeException | Error _) {
-                            // It fails again where a figure is drawn, and is reported there.
-                        }
-                    });
-        }
     }
 
     /// Writes all reports on a run, as many at once as there are processors: most of what that

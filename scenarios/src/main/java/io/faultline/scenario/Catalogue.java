@@ -63,10 +63,14 @@ public final class Catalogue {
         return new Catalogue(Files.isDirectory(location) ? inFolder(location) : inJar(location));
     }
 
-    /// The scenario that a user means, as [#find]. One of the catalogue is read without the others.
+    /// The scenario that a user means, as [#find]. A file, or one of the catalogue, is read without
+    /// the others.
     ///
     /// @throws ScenarioException if there is none
     public static Source meant(String nameOrPath) {
+        if (looksLikeFile(nameOrPath)) {
+            return file(nameOrPath);
+        }
         boolean isName = nameOrPath.chars().allMatch(c -> c == '-' || c == '/' || isLetter(c));
         var resource = "/" + FOLDER + nameOrPath + SUFFIX;
         try (var bytes = isName ? Catalogue.class.getResourceAsStream(resource) : null) {
@@ -101,14 +105,22 @@ public final class Catalogue {
             return source;
         }
         if (isPath(nameOrPath)) {
-            try {
-                return Source.of(Path.of(nameOrPath));
-            } catch (InvalidPathException e) {
-                throw ScenarioException.missing(nameOrPath, "no such file");
-            }
+            return file(nameOrPath);
         }
         throw ScenarioException.missing(
                 nameOrPath, "no scenario of this name, and no file" + known(nameOrPath));
+    }
+
+    private static Source file(String path) {
+        try {
+            return Source.of(Path.of(path));
+        } catch (InvalidPathException e) {
+            throw ScenarioException.missing(path, "no such file");
+        }
+    }
+
+    private static boolean looksLikeFile(String name) {
+        return name.endsWith(SUFFIX) || name.endsWith(".yml") || name.endsWith(".json");
     }
 
     /// A name without a pack means the scenario of that name in a pack.
@@ -126,7 +138,7 @@ public final class Catalogue {
     private boolean isPath(String nameOrPath) {
         int slash = Math.max(nameOrPath.indexOf('/'), nameOrPath.indexOf('\\'));
         var pack = nameOrPath.substring(0, slash + 1);
-        return nameOrPath.matches(".*\\.(yaml|yml|json)")
+        return looksLikeFile(nameOrPath)
                 || new File(nameOrPath).exists()
                 || slash >= 0 && names().stream().noneMatch(name -> name.startsWith(pack));
     }

@@ -93,15 +93,16 @@ public final class Main implements Runnable {
     @Spec private CommandSpec spec;
 
     public static void main(String[] arguments) {
-        if (StartCache.isRehearsal()) {
-            System.exit(StartCache.rehearse());
+        boolean isRun = arguments.length > 0 && arguments[0].equals("run");
+        if (isRun) {
+            Preloading.begin();
         }
         var out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         home().ifPresent(home -> System.setProperty(Launcher.HOME, home.toString()));
-        int code = run(out, err, arguments);
+        int code = StartCache.isRehearsal() ? StartCache.rehearse() : run(out, err, arguments);
         out.flush();
-        if (arguments.length > 0 && arguments[0].equals("run")) {
+        if (isRun && !StartCache.isRehearsal()) {
             StartCache.ours().ifPresent(StartCache::renew);
         }
         System.exit(out.checkError() ? Exit.OUTPUT : code);

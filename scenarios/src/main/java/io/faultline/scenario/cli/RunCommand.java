@@ -79,7 +79,6 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Report.prepare();
         var written = source.written();
         var read = written.scenario();
         var scenario = (seed == null ? read : read.withSeed(seed)).drawn();

@@ -1,5 +1,8 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.index.ResultsIndex;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,6 +27,7 @@ record StartCache(Path file, Path jar) {
 
     private static final String FILE = "faultline.cache";
     private static final String REHEARSAL = "faultline.rehearsal";
+    private static final String SCENARIO = "three-regions";
 
     /// The one that this program is to have, if it is to have one. On a build server it would not
     /// be there the next time.
@@ -40,14 +44,19 @@ record StartCache(Path file, Path jar) {
         return Boolean.getBoolean(REHEARSAL);
     }
 
-    /// Runs what most people run first, and leaves nothing behind.
+    /// Runs what most people run first, a scenario from a file, and leaves nothing behind.
     static int rehearse() {
         try {
             var folder = Files.createTempDirectory("faultline-");
             try {
+                var scenario = Catalogue.load().find(SCENARIO).text();
+                var file = Files.writeString(folder.resolve(SCENARIO + ".yaml"), scenario);
                 var nowhere = new PrintWriter(new StringWriter());
-                return Main.run(
-                        nowhere, nowhere, "run", "three-regions", "--out", folder.toString());
+                var results = folder.resolve(SCENARIO).toString();
+                int code = Main.run(nowhere, nowhere, "run", file.toString(), "--out", results);
+                Main.run(nowhere, nowhere, "check", SCENARIO);
+                new ResultsIndex(folder).write();
+                return code;
             } finally {
                 delete(folder);
             }
@@ -91,22 +100,24 @@ record StartCache(Path file, Path jar) {
                 Files.getLastModifiedTime(jar).toString());
     }
 
-    /// What is known of methods after a short run is left out: a long one would go on with slow
-    /// code.
+    /// The cache also says which methods were compiled, and at which level. A later JVM compiles
+    /// these at once, at that level. At level 2 they count their calls, so that the second compiler
+    /// takes over those that a long run needs; at level 1 they would stay slow for good.
     private ProcessBuilder rehearsal() {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ProcessBuilder(
                         List.of(
                                 java,
                                 "-XX:+UseParallelGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UnlockDiagnosticVMOptions",
-                                "-XX:-AOTRecordTraining",
+                                "-XX:TieredStopAtLevel=2",
+                                "-XX:Tier3BackEdgeThreshold=3000",
+                                "-Djdk.reflect.useNativeAccessorOnly=true",
                                 "-XX:AOTCacheOutput=" + file,
                                 "-Djava.awt.headless=true",
                                 "-D" + REHEARSAL + "=true",
                                 "-jar",
-                                jar.toString()))
+                                jar.toString(),
+                                "run"))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
     }

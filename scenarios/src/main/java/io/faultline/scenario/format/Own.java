@@ -109,6 +109,9 @@ public final class Own {
 
     /// The doors of a family; none if it is closed for good.
     static List<Class<?>> doors(Class<?> family) {
+        if (family.isRecord()) {
+            return List.of(); // without reading its annotations, which takes a while
+        }
         // The kernel has no annotation for its door.
         if (family.isAnnotationPresent(Door.class) || family == OwnDistribution.class) {
             return List.of(family);
