@@ -27,6 +27,7 @@ public final class Scale {
             java -jar benchmarks.jar [--quick] FOLDER   measure systems of all sizes, and write scale.md there
             java -jar benchmarks.jar million            run a system of 1 000 000 partitions, and judge and write it
             java -jar benchmarks.jar seeds              compare the seeds of a search with as many bare events
+            java -jar benchmarks.jar start SCRIPT       time runs of that faultline as whole processes
             java -jar benchmarks.jar warm               repeat a run, its page included, in one JVM
             """;
 
@@ -57,6 +58,10 @@ public final class Scale {
         }
         if (arguments.equals(List.of("warm"))) {
             System.exit(answer(Jvm.ask(WarmRun.class)));
+        }
+        if (arguments.size() == 2 && arguments.getFirst().equals("start")) {
+            Start.measure(Path.of(arguments.getLast()));
+            return;
         }
         boolean quick = arguments.remove("--quick");
         if (arguments.size() != 1 || !Files.isDirectory(Path.of(arguments.getFirst()))) {

@@ -12,9 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,12 +63,9 @@ public final class TreeLoss {
             System.err.println(run.summary());
             System.exit(1);
         }
-        var folder = Files.createTempDirectory("faultline-benchmark");
-        try {
-            Report.writeAll(result, folder, List.of());
+        try (var scratch = new Scratch()) {
+            Report.writeAll(result, scratch.folder(), List.of());
             say("written");
-        } finally {
-            delete(folder);
         }
         System.out.printf(
                 Locale.ROOT,
@@ -123,18 +117,5 @@ public final class TreeLoss {
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
                 .mapToDouble(pool -> pool.getPeakUsage().getUsed())
                 .sum();
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> {
-                        try {
-                            Files.delete(file);
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
-        }
     }
 }

@@ -7,10 +7,8 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,12 +26,11 @@ public final class WarmRun {
     /// Prints the medians.
     public static void main(String[] args) throws IOException {
         var scenario = new ScenarioParser().parse(Catalogue.load().find(SCENARIO), Map.of());
-        var folder = Files.createTempDirectory("faultline-benchmark");
-        try {
+        try (var scratch = new Scratch()) {
             var verdicts = new ArrayList<Double>();
             var files = new ArrayList<Double>();
             for (int i = 0; i < WARMUP + RUNS; i++) {
-                var times = measure(scenario, folder);
+                var times = measure(scenario, scratch.folder());
                 if (i >= WARMUP) {
                     verdicts.add(times[0]);
                     files.add(times[1]);
@@ -45,12 +42,6 @@ public final class WarmRun {
                     SCENARIO,
                     Seeds.median(verdicts),
                     Seeds.median(files));
-        } finally {
-            try (var left = Files.walk(folder)) {
-                for (var file : left.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
         }
     }
 
