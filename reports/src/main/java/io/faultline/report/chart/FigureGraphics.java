@@ -109,6 +109,10 @@ final class FigureGraphics extends SVGGraphics2D {
                             .createDocument(SVG, "svg", null);
             var context = SVGGeneratorContext.createDefault(document);
             context.setPrecision(2);
+            // Batik begins with a font that no system has, and the JDK would read all to find it.
+            var defaults = new SVGGeneratorContext.GraphicContextDefaults();
+            defaults.setFont(BundledFont.of(Axes.FONT_SIZE));
+            context.setGraphicContextDefaults(defaults);
             return context;
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("the JDK has no DOM", e);
