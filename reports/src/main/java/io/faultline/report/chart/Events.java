@@ -124,33 +124,42 @@ final class Events {
         return leftOut;
     }
 
-    /// Writes the sentences, the actors, and a line for each event: what its index and its time are
-    /// more than those of the one before, its sentence, its actor, how many events back its cause
-    /// is or 0, and the numbers of its sentence. All but the latter have the radix 36.
-    void write(JsonGenerator json) {
-        var lines = new StringBuilder();
-        var actors = new LinkedHashMap<String, Integer>();
+    /// A line for each event: what its index and its time are more than those of the one before,
+    /// its sentence, its actor, how many events back its cause is or 0, and the numbers of its
+    /// sentence. All but the latter have the radix 36.
+    private final class Log {
+        private final StringBuilder lines = new StringBuilder();
+        private final Map<String, Integer> actors = new LinkedHashMap<>();
         // For each entry, the event that it is or that led to it, from 1, or 0.
-        int[] eventOf = new int[trace.size()];
+        private final int[] eventOf = new int[trace.size()];
         // For each partition that is down, the event that says so; looked up, never iterated.
-        var downs = new HashMap<PartitionId, Integer>();
-        int events = 0;
-        int lastIndex = 0;
-        long lastTime = 0;
-        for (int index = 0; index < eventOf.length; index++) {
-            var entry = trace.get(index);
-            int cause = entry.cause() == Trace.NO_CAUSE ? 0 : eventOf[entry.cause()];
-            int number = sentenceOf[index];
-            if (number >= 0
-                    && entry.what() instanceof StatusChanged(var id, _, var to, _)
+        private final Map<PartitionId, Integer> downs = new HashMap<>();
+        private int events;
+        private int lastIndex;
+        private long lastTime;
+
+        Log() {
+            for (int index = 0; index < eventOf.length; index++) {
+                var entry = trace.get(index);
+                eventOf[index] = entry.cause() == Trace.NO_CAUSE ? 0 : eventOf[entry.cause()];
+                if (sentenceOf[index] >= 0) {
+                    add(entry);
+                }
+            }
+        }
+
+        private void add(Trace.Entry entry) {
+            int index = entry.index();
+            if (entry.what() instanceof StatusChanged(var id, _, var to, _)
                     && to != PartitionStatus.HEALTHY) {
                 // A detector hears nothing, and that has no cause in the trace.
-                cause = Math.max(cause, downs.getOrDefault(id, 0));
+                eventOf[index] = Math.max(eventOf[index], downs.getOrDefault(id, 0));
             }
-            eventOf[index] = cause;
-            if (number < 0 || sentences.get(number).written++ >= limit) {
-                continue;
+            int number = sentenceOf[index];
+            if (sentences.get(number).written++ >= limit) {
+                return;
             }
+            int cause = eventOf[index];
             eventOf[index] = ++events;
             if (entry.what() instanceof PartitionDown(var id, _)) {
                 downs.put(id, events);
@@ -169,6 +178,11 @@ final class Events {
             lastIndex = index;
             lastTime = time;
         }
+    }
+
+    /// Writes the sentences, the actors, and the [Log].
+    void write(JsonGenerator json) {
+        var log = new Log();
         json.writeStartObject();
         json.writeName("topics");
         json.writeStartArray();
@@ -185,9 +199,9 @@ final class Events {
         json.writeEndArray();
         json.writeName("actors");
         json.writeStartArray();
-        actors.keySet().forEach(json::writeString);
+        log.actors.keySet().forEach(json::writeString);
         json.writeEndArray();
-        json.writeStringProperty("log", lines.toString());
+        json.writeStringProperty("log", log.lines.toString());
         json.writeName("leftOut");
         json.writeStartArray();
         leftOut()
