@@ -9,7 +9,6 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.jvm.Running;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.util.List;
