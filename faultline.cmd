@@ -86,18 +86,27 @@ if exist "%root%faultline.aot" (
 set "load="
 if exist "%stored%" set load="-XX:AOTCache=%stored%"
 
-rem A run spends most of its first seconds on compiling, and on code that is made for reflection. One that is known to be
-rem short does without the second compiler. Others take from the cache which methods to compile at once, and leave those
-rem with the first compiler until they have been called 131072 times. Searches and the like gain nothing by that.
+rem The first seconds of a JVM go into compiling. What is known to be short does without the second compiler. Other
+rem single runs take from the cache which methods to compile at once, and leave those with the first compiler until they
+rem have been called 131072 times. Searches and the like gain nothing by that.
 set "untrained=-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+set "trained=-XX:Tier2InvokeNotifyFreqLog=17 -XX:Tier2BackedgeNotifyFreqLog=20"
 set "compiler=%untrained%"
-if "%~1"=="run" set "compiler=-XX:Tier2InvokeNotifyFreqLog=17 -XX:Tier2BackedgeNotifyFreqLog=20 -Djdk.reflect.useNativeAccessorOnly=true"
-call :short %* && set "compiler=%untrained% -XX:TieredStopAtLevel=1 -XX:Tier3BackEdgeThreshold=3000 -Djdk.reflect.useNativeAccessorOnly=true"
-"%jdk%\bin\java.exe" %collector% %compiler% %load% "%store%" -Xlog:disable "-Xlog:all=error,cds*=off,aot*=off:stderr" -Djava.awt.headless=true %FAULTLINE_JAVA_OPTS% -jar "%jar%" %*
+if "%~1"=="run" set "compiler=%trained%"
+if "%~1"=="replay" set "compiler=%trained%"
+call :short %* && set "compiler=%untrained% -XX:TieredStopAtLevel=1 -XX:Tier3BackEdgeThreshold=3000"
+
+rem A scenario is read by reflection, for which the JVM would make code that is used once. But an event cannot wait
+rem inside a native call, and classes of the user may call by reflection what waits.
+set "reflection=-Djdk.reflect.useNativeAccessorOnly=true"
+call :own %* && set "reflection="
+"%jdk%\bin\java.exe" %collector% %compiler% %reflection% %load% "%store%" -Xlog:disable "-Xlog:all=error,cds*=off,aot*=off:stderr" -Djava.awt.headless=true %FAULTLINE_JAVA_OPTS% -jar "%jar%" %*
 exit /b %errorlevel%
 
 rem Is it over within seconds? So is each scenario of the catalogue, as it is.
 :short
+if "%~1"=="check" exit /b 0
+if "%~1"=="lint" exit /b 0
 if not "%~1"=="run" exit /b 1
 :words
 if "%~1"=="" exit /b 0
@@ -107,6 +116,17 @@ if "%word:~0,5%"=="--set" exit /b 1
 if "%word%"=="--swarm" exit /b 1
 shift
 goto words
+
+rem May classes of the user run in this JVM? A file of arguments may name some, too.
+:own
+if defined FAULTLINE_CLASSPATH exit /b 0
+if "%~1"=="" exit /b 1
+set "word=%~1"
+if "%word:~0,3%"=="-cp" exit /b 0
+if "%word:~0,12%"=="--class-path" exit /b 0
+if "%word:~0,1%"=="@" exit /b 0
+shift
+goto own
 
 rem Takes %1 if nothing is taken yet and it is a Java 25, 25.0.3 or later, as its release file says. To build takes a JDK.
 :try

@@ -109,6 +109,43 @@ class InstalledTest {
     }
 
     @Test
+    void onlyWhatIsKnownToBeShortDoesWithoutTheSecondCompiler() throws Exception {
+        var firstOnly = "-XX:TieredStopAtLevel=1";
+        var example = home.resolve("example.yaml").toString();
+
+        assertThat(javaArguments("run", "three-regions")).contains(firstOnly);
+        assertThat(javaArguments("lint", example)).contains(firstOnly);
+        assertThat(javaArguments("run", example)).doesNotContain(firstOnly);
+        assertThat(javaArguments("run", "three-regions", "--set=a=b")).doesNotContain(firstOnly);
+        assertThat(javaArguments("search", "three-regions")).doesNotContain(firstOnly);
+    }
+
+    /// An event cannot wait inside a native call.
+    @Test
+    void classesOfTheUserAreNotCalledByNativeReflection() throws Exception {
+        var onlyNative = "-Djdk.reflect.useNativeAccessorOnly=true";
+
+        assertThat(javaArguments("run", "my.yaml")).contains(onlyNative);
+        for (var option : List.of("-cp=my.jar", "--class-path=my.jar", "@arguments")) {
+            assertThat(javaArguments("run", "my.yaml", option)).doesNotContain(onlyNative);
+        }
+        environment.put("FAULTLINE_CLASSPATH", "my.jar");
+        assertThat(javaArguments("search", "my.yaml")).doesNotContain(onlyNative);
+    }
+
+    /// What the script hands to a Java that only prints its arguments.
+    private List<String> javaArguments(String... arguments) throws Exception {
+        var jdk = folder.resolve("jdk");
+        var java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
+        permit(Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"), "rwxr-xr-x");
+        environment.put("FAULTLINE_JAVA_HOME", jdk.toString());
+        var command = new ArrayList<>(List.of(arguments));
+        command.addFirst(home.resolve("faultline").toString());
+        return output(folder, command.toArray(String[]::new)).lines().toList();
+    }
+
+    @Test
     void theManualAndTheCompletionKnowEveryCommand() throws IOException {
         var manual = Files.readString(home.resolve("faultline.1"));
         var completion = Files.readString(home.resolve("completion.sh"));
