@@ -33,14 +33,17 @@ class WithRuntime {
                 "--no-man-pages",
                 "--output=" + installed.resolve("runtime"));
         // The variable has words, so the path in it must have no space. StartCache has the reason
-        // for the level, and says what is rehearsed.
+        // for the level, and says what is rehearsed. The file only has the script choose the
+        // options
+        // for files: with those for the catalogue, the JVM would not store what it has compiled.
         run(
                 installed,
                 "env",
-                "FAULTLINE_JAVA_OPTS=-XX:TieredStopAtLevel=2 -Dfaultline.rehearsal=true"
-                        + " -XX:AOTCacheOutput=faultline.aot",
+                "FAULTLINE_JAVA_OPTS=-XX:TieredStopAtLevel=2 -XX:Tier3BackEdgeThreshold=3000"
+                        + " -Dfaultline.rehearsal=true -XX:AOTCacheOutput=faultline.aot",
                 "./faultline",
-                "run");
+                "run",
+                "example.yaml");
         run(
                 folder,
                 "tar",
