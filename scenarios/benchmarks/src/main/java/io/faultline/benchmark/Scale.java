@@ -221,7 +221,7 @@ public final class Scale {
 
         ```
         ./mvnw -Pbenchmarks -pl scenarios/benchmarks -am package -DskipTests
-        java -jar scenarios/benchmarks/target/benchmarks.jar %sdocs
+        java -jar scenarios/benchmarks/target/benchmarks.jar %sdocs/reference
         ```
 
         on %s,
