@@ -53,12 +53,12 @@ public record SimTime(long nanos) implements Comparable<SimTime> {
 
     // As a record has them by itself, but without the code that the JVM would make at every start.
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof SimTime it && nanos == it.nanos;
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return Long.hashCode(nanos);
     }
 

@@ -13,12 +13,12 @@ public record NodeId(String name) implements Comparable<NodeId> {
 
     // As a record has them by itself, but without the code that the JVM would make at every start.
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof NodeId it && Objects.equals(name, it.name);
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return Objects.hashCode(name);
     }
 

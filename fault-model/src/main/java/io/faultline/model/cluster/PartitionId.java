@@ -18,12 +18,12 @@ public record PartitionId(int rank) implements Comparable<PartitionId> {
 
     // As a record has them by itself, but without the code that the JVM would make at every start.
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof PartitionId it && rank == it.rank;
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return rank;
     }
 
