@@ -4,9 +4,18 @@ package io.faultline.kernel;
 ///
 /// The weaver writes a subclass for each blocking event method. The caller goes on at the local
 /// clock at which the event ends, with its value or its exception.
-public abstract class BlockingEvent extends PostedEvent {
+public abstract class BlockingEvent extends EntityEvent {
 
     Suspension caller;
+
+    /// An event of no entity, unless the subclass [names one][#entity].
+    public BlockingEvent() {
+        this(null);
+    }
+
+    protected BlockingEvent(Object entity) {
+        super(entity);
+    }
 
     /// Does what is to happen.
     ///

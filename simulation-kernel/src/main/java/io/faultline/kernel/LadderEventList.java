@@ -41,6 +41,9 @@ final class LadderEventList implements EventList {
     /// Events for each bucket of a new rung, as a power of two.
     private static final int EVENTS_PER_BUCKET_BITS = 1;
 
+    /// With 6 a processor has room for more reads at once, and with 64 it waits for the events.
+    private static final int FETCHED_AT_ONCE = 16;
+
     private static final int MAX_BUCKETS = 1 << 20;
     private static final int MAX_RUNGS = 12;
     private static final int SMALLEST_SWEEP = 64;
@@ -65,6 +68,9 @@ final class LadderEventList implements EventList {
     // Events of one instant and priority that come before all others, linked in order.
     private PostedEvent front;
     private PostedEvent frontEnd;
+
+    /// The event of the front at which more entities are [fetched][#fetch].
+    private PostedEvent unfetched;
 
     // What was added last beyond the bottom: when and at which priority it is due, and its series.
     private long lastTime = -1;
@@ -154,9 +160,7 @@ final class LadderEventList implements EventList {
     public void add(PostedEvent event) {
         size++;
         long time = event.time;
-        if (lastSeries != null
-                && time == lastTime
-                && (event.order & Simulation.PRIORITY_MASK) == lastPriority) {
+        if (lastSeries != null && isDueAsLast(event)) {
             lastSeries.append(event);
             return;
         }
@@ -180,16 +184,20 @@ final class LadderEventList implements EventList {
         rungs.get(i).add(placed(event));
     }
 
+    /// Whether an event has the instant and the priority of what was added last.
+    private boolean isDueAsLast(PostedEvent event) {
+        return (event.time ^ lastTime | event.order & Simulation.PRIORITY_MASK ^ lastPriority) == 0;
+    }
+
     /// What has to be put in place for an event that continues no series: the event itself, or, if
     /// it is the second of a kind, a series that begins with it.
     private PostedEvent placed(PostedEvent event) {
-        long priority = event.order & Simulation.PRIORITY_MASK;
-        if (event.time == lastTime && priority == lastPriority) {
+        if (isDueAsLast(event)) {
             lastSeries = new Series(event);
             return lastSeries;
         }
         lastTime = event.time;
-        lastPriority = priority;
+        lastPriority = event.order & Simulation.PRIORITY_MASK;
         lastSeries = null;
         return event;
     }
@@ -255,10 +263,28 @@ final class LadderEventList implements EventList {
         if (event.time > end) {
             return null;
         }
+        if (event == unfetched) {
+            fetch();
+        }
         front = event.next;
         event.next = null;
         size--;
         return event;
+    }
+
+    /// Reads the entities of the next events of the front. Those of a large model are not in the
+    /// caches. A processor waits for all of these reads at once, but would wait for each entity
+    /// alone if its event were the first to read it.
+    private void fetch() {
+        var event = unfetched;
+        for (int i = 0; i < FETCHED_AT_ONCE && event != null; i++) {
+            // Java has no instruction to prefetch, and leaves out a read that decides nothing.
+            if (event instanceof EntityEvent call && call.receiver instanceof Series) {
+                throw new AssertionError("a series is no entity");
+            }
+            event = event.next;
+        }
+        unfetched = event;
     }
 
     /// As [#poll], where no event is known to be next and alive.
@@ -289,6 +315,7 @@ final class LadderEventList implements EventList {
                 }
                 front = series.first;
                 frontEnd = series.last;
+                unfetched = front;
             } else {
                 size--;
                 if (!first.isCancelled()) {

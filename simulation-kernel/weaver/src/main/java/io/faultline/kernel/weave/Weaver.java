@@ -56,8 +56,8 @@ import java.util.stream.Collectors;
 ///
 /// - the body moves, unchanged, to a twin `m$C`;
 /// - `m` itself becomes "make the event, post it";
-/// - a class `C$m$Event` holds the receiver and the arguments, one typed field each, and calls the
-///   twin when its time has come.
+/// - a class `C$m$Event` holds the receiver and the arguments, which have one typed field each, and
+///   calls the twin when its time has come.
 ///
 /// Only the twin has line numbers, so a breakpoint stops where the body runs and not where it is
 /// posted, and coverage is counted there. `toString`, `equals`, `hashCode` and `compareTo` answer
@@ -71,6 +71,7 @@ public final class Weaver {
 
     private static final String KERNEL = "io.faultline.kernel.";
     private static final ClassDesc POSTED_EVENT = ClassDesc.of(KERNEL + "PostedEvent");
+    private static final ClassDesc ENTITY_EVENT = ClassDesc.of(KERNEL + "EntityEvent");
     private static final ClassDesc BLOCKING_EVENT = ClassDesc.of(KERNEL + "BlockingEvent");
     private static final ClassDesc RUNTIME = ClassDesc.of(KERNEL + "entity.EntityRuntime");
     private static final ClassDesc WOVEN = ClassDesc.of(Declaration.WOVEN);
@@ -79,6 +80,8 @@ public final class Weaver {
 
     private static final MethodTypeDesc POST = MethodTypeDesc.of(CD_void, POSTED_EVENT);
     private static final MethodTypeDesc CALL = MethodTypeDesc.of(CD_Object, BLOCKING_EVENT);
+    private static final MethodTypeDesc OF_ENTITY = MethodTypeDesc.of(CD_void, CD_Object);
+    private static final MethodTypeDesc ENTITY = MethodTypeDesc.of(CD_Object);
 
     private static final int SYNTHETIC_FINAL =
             ClassFile.ACC_FINAL | ClassFile.ACC_SUPER | ClassFile.ACC_SYNTHETIC;
@@ -135,7 +138,7 @@ public final class Weaver {
         }
 
         ClassDesc superclass() {
-            return isBlocking() ? BLOCKING_EVENT : POSTED_EVENT;
+            return isBlocking() ? BLOCKING_EVENT : ENTITY_EVENT;
         }
 
         List<ClassDesc> parameters() {
@@ -411,18 +414,12 @@ public final class Weaver {
                     constructor(builder, event);
                     run(builder, event);
                     constantMethod(builder, "signature", CD_String, c -> c.ldc(event.signature()));
-                    constantMethod(
-                            builder,
-                            "entity",
-                            CD_Object,
-                            c -> c.aload(0).getfield(event.eventClass(), "entity", event.entity()));
                     constantMethod(builder, "arguments", OBJECTS, c -> argumentArray(c, event));
                 });
     }
 
     private static void fields(ClassBuilder builder, EventMethod event) {
         var flags = ClassFile.ACC_PRIVATE | ClassFile.ACC_FINAL;
-        builder.withField("entity", event.entity(), flags);
         for (int i = 0; i < event.parameters().size(); i++) {
             builder.withField(field(i), event.parameters().get(i), flags);
         }
@@ -434,10 +431,7 @@ public final class Weaver {
                 event.constructor(),
                 0,
                 code -> {
-                    code.aload(0)
-                            .invokespecial(
-                                    event.superclass(), INIT_NAME, MethodTypeDesc.of(CD_void));
-                    code.aload(0).aload(1).putfield(event.eventClass(), "entity", event.entity());
+                    code.aload(0).aload(1).invokespecial(event.superclass(), INIT_NAME, OF_ENTITY);
                     int slot = 2;
                     for (int i = 0; i < event.parameters().size(); i++) {
                         var parameter = event.parameters().get(i);
@@ -458,7 +452,9 @@ public final class Weaver {
                 MethodTypeDesc.of(event.isBlocking() ? CD_Object : CD_void),
                 ClassFile.ACC_PROTECTED,
                 code -> {
-                    code.aload(0).getfield(event.eventClass(), "entity", event.entity());
+                    code.aload(0)
+                            .invokevirtual(event.eventClass(), "entity", ENTITY)
+                            .checkcast(event.entity());
                     for (int i = 0; i < event.parameters().size(); i++) {
                         code.aload(0)
                                 .getfield(event.eventClass(), field(i), event.parameters().get(i));
