@@ -96,6 +96,15 @@ if "%~1"=="run" set "compiler=%trained%"
 if "%~1"=="replay" set "compiler=%trained%"
 call :short %* && set "compiler=%untrained% -XX:TieredStopAtLevel=1 -XX:Tier3BackEdgeThreshold=3000"
 
+rem Where runs keep all processors busy, the second compiler takes its time from them. So it compiles only what is
+rem called very often, and in smaller pieces.
+set "sparing=-XX:FreqInlineSize=100 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3000"
+set "sparing=%sparing% -XX:Tier4CompileThreshold=80000 -XX:Tier4BackEdgeThreshold=200000"
+if "%~1"=="search" set "compiler=%untrained% %sparing%"
+if "%~1"=="sweep" set "compiler=%untrained% %sparing%"
+if "%~1"=="tune" set "compiler=%untrained% %sparing%"
+if "%~1"=="calibrate" set "compiler=%untrained% %sparing%"
+
 rem A scenario is read by reflection, for which the JVM would make code that is used once. But an event cannot wait
 rem inside a native call, and classes of the user may call by reflection what waits.
 set "reflection=-Djdk.reflect.useNativeAccessorOnly=true"

@@ -120,6 +120,16 @@ class InstalledTest {
         assertThat(javaArguments("search", "three-regions")).doesNotContain(firstOnly);
     }
 
+    @Test
+    void onlyCampaignsHaveTheSecondCompilerDoLess() throws Exception {
+        var smallerPieces = "-XX:FreqInlineSize=100";
+        var example = home.resolve("example.yaml").toString();
+
+        assertThat(javaArguments("search", example)).contains(smallerPieces);
+        assertThat(javaArguments("tune", example)).contains(smallerPieces);
+        assertThat(javaArguments("run", example)).doesNotContain(smallerPieces);
+    }
+
     /// An event cannot wait inside a native call.
     @Test
     void classesOfTheUserAreNotCalledByNativeReflection() throws Exception {
