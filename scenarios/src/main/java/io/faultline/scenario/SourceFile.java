@@ -5,17 +5,15 @@ import io.faultline.client.Entries;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -124,8 +122,10 @@ record SourceFile(Path file, String classPath) {
         try {
             filling.fill(begun);
             Files.move(begun, folder);
-        } catch (FileAlreadyExistsException e) {
-            // Another process was faster, and has made the same.
+        } catch (FileSystemException e) {
+            if (!Files.isDirectory(folder)) { // Otherwise another thread or process was faster.
+                throw e;
+            }
         } finally {
             delete(begun);
         }
@@ -211,8 +211,9 @@ record SourceFile(Path file, String classPath) {
             if (!place.getScheme().equals("jar")) {
                 return kept(Path.of(place).getParent());
             }
-            var jar = URI.create(place.toString().replaceFirst("!.*", "!/"));
-            try (var files = FileSystems.newFileSystem(jar, Map.of())) {
+            // Opened by path: a jar that is opened by URI can be open only once in a JVM.
+            var jar = Entries.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+            try (var files = FileSystems.newFileSystem(Path.of(jar))) {
                 return kept(files.getPath(CLIENTS));
             }
         } catch (URISyntaxException e) {
