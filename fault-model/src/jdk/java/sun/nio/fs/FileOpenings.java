@@ -1,6 +1,5 @@
 package sun.nio.fs;
 
-import io.faultline.jdk.Disk;
 import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.IOUtil;
@@ -40,21 +39,21 @@ public final class FileOpenings {
 
     @InPlaceOf(LinuxNativeDispatcher.class)
     public static int directCopy0(int to, int from, long cancelled) throws UnixException {
-        write(to);
+        write(to, from);
         return LinuxNativeDispatcher.directCopy0(to, from, cancelled);
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static void bufferedCopy0(int to, int from, long buffer, int size, long cancelled)
             throws UnixException {
-        write(to);
+        write(to, from);
         UnixFileSystem.bufferedCopy0(to, from, buffer, size, cancelled);
     }
 
-    /// All of a file is about to be written.
-    private static void write(int file) throws UnixException {
+    /// A new file is about to receive the content of another.
+    private static void write(int file, int source) throws UnixException {
         try {
-            OwnDisk.change(IOUtil.newFD(file), 0, Disk.ALL, () -> 0);
+            OwnDisk.change(IOUtil.newFD(file), 0, UnixFileAttributes.get(source).size(), () -> 0);
         } catch (IOException e) {
             throw new UnixException(e.getMessage());
         }

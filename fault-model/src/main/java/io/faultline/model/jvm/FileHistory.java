@@ -1,5 +1,6 @@
 package io.faultline.model.jvm;
 
+import io.faultline.jdk.Disk;
 import io.faultline.kernel.random.RandomStream;
 
 import java.io.IOException;
@@ -120,10 +121,13 @@ final class FileHistory {
         return stored + changes.size();
     }
 
-    /// How many bytes are to be stored.
+    /// How many bytes are to be stored. Setting the length of a file writes no data.
     long unstored() {
         long size = size();
-        return changes.stream().mapToLong(change -> Math.min(change.length, size)).sum();
+        return changes.stream()
+                .filter(change -> change.length != Disk.ALL)
+                .mapToLong(change -> Math.min(change.length, size))
+                .sum();
     }
 
     /// All is on the disk but the changes after so many.
@@ -200,7 +204,7 @@ final class FileHistory {
 
     /// Up to where a change is on the disk: any border of sectors in it.
     private static long torn(Change change, RandomStream chance) {
-        if (change.length > Integer.MAX_VALUE) {
+        if (change.length == 0 || change.length > Integer.MAX_VALUE) {
             return change.from; // Nothing was written: the file was cut off.
         }
         long first = change.from / SECTOR;

@@ -60,6 +60,9 @@ final class ProgramDisk implements Disk {
 
     private boolean isWritingBack;
 
+    /// Counts how often the page cache was dropped. An fsync ends with the cache it began in.
+    private int generation;
+
     /// @param root a real folder, which holds the files of the program
     /// @param hosts what `/etc/hosts` says
     ProgramDisk(Guest guest, Path root, String hosts) {
@@ -248,8 +251,12 @@ final class ProgramDisk implements Disk {
         var transfer = new Transfer(true);
         long count = file == null ? 0 : file.count();
         long bytes = file == null ? 0 : file.unstored();
+        int begun = generation;
         Runnable end =
                 () -> {
+                    if (begun != generation) {
+                        return;
+                    }
                     if (transfer.hasFailed()) {
                         stored.accept(-Errno.EIO);
                         return;
@@ -298,17 +305,21 @@ final class ProgramDisk implements Disk {
         }
     }
 
-    /// All that was written is on the disk, since the machine is shut down.
-    void store() {
+    private void dropCache() {
         files.values().forEach(FileHistory::close);
         files.clear();
+        generation++;
+    }
+
+    /// All that was written is on the disk, since the machine is shut down.
+    void store() {
+        dropCache();
         storeNames();
     }
 
     /// It is replaced by a new one.
     void renew() {
-        files.values().forEach(FileHistory::close);
-        files.clear();
+        dropCache();
         first.restore();
         names.store();
         renamed = NEVER;
@@ -321,9 +332,8 @@ final class ProgramDisk implements Disk {
         for (var file : files.values()) {
             file.storeUntil(now - DATA_STORED);
             file.lose(chance, all);
-            file.close();
         }
-        files.clear();
+        dropCache();
         if (renamed != NEVER) {
             if (now - renamed <= NAMES_STORED && (all || chance.nextInt(2) == 0)) {
                 names.restore();
