@@ -52,6 +52,7 @@
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <spark.version>4.2.1</spark.version>
+    <typesafe-config.version>1.4.9</typesafe-config.version>
     <uplot.version>1.6.30</uplot.version>
     <jackson2.version>2.22.3</jackson2.version>
     <xgboost4j.version>3.4.0</xgboost4j.version>
@@ -78,6 +79,7 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
+      <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${typesafe-config.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency>
         <groupId>ml.dmlc</groupId>
