@@ -50,7 +50,11 @@ public record BetterFit(String path, String today, String value, Fit fit) {
             Function<Map<String, String>, Scenario> read,
             Function<Scenario, double[]> few,
             Function<Scenario, double[]> all) {
-        double median = Fit.percentile(50, few.apply(written.scenario()));
+        double[] baseline = few.apply(written.scenario());
+        double median = baseline.length == 0 ? 0 : Fit.percentile(50, baseline);
+        if (median == 0) {
+            return List.of(); // nothing to scale
+        }
         double goal = Fit.percentile(50, today.measured());
         var found = new ArrayList<BetterFit>();
         settings(written)
@@ -68,6 +72,7 @@ public record BetterFit(String path, String today, String value, Fit fit) {
                     }
                     var better = scaled(value, factor);
                     times(path, better, read, all)
+                            .filter(times -> times.length >= Fit.FEWEST)
                             .map(times -> new Fit(today.measured(), times))
                             .filter(Fit::isChance)
                             .ifPresent(fit -> found.add(new BetterFit(path, value, better, fit)));

@@ -14,6 +14,9 @@ public record Fit(double[] measured, double[] predicted) {
     /// Differences that chance makes less often than this are none of chance.
     public static final double LEVEL = 0.01;
 
+    /// The test needs at least this many times on each side.
+    public static final int FEWEST = 2;
+
     public Fit {
         measured = sorted(measured);
         predicted = sorted(predicted);

@@ -112,6 +112,14 @@ final class CalibrateCommand implements Callable<Integer> {
         double[] predicted;
         try {
             times = times();
+            if (times.length < Fit.FEWEST) {
+                throw new Misuse(
+                        "%s has %s; measure at least %s to compare distributions"
+                                .formatted(
+                                        measured,
+                                        Quantity.count(times.length, "time"),
+                                        Fit.FEWEST));
+            }
             predicted = prediction.times(written.scenario(), runs);
         } catch (IllegalArgumentException e) {
             throw new Misuse(e);
@@ -122,6 +130,16 @@ final class CalibrateCommand implements Callable<Integer> {
                     "%s: none of %s has a %s to compare with"
                             .formatted(
                                     written.scenario().name(), Quantity.count(runs, "run"), what));
+            return Exit.NOTHING;
+        }
+        if (predicted.length < Fit.FEWEST) {
+            out.println(
+                    "%s: %s gave only one %s, and a comparison needs %s; raise --runs"
+                            .formatted(
+                                    written.scenario().name(),
+                                    Quantity.count(runs, "run"),
+                                    what,
+                                    Fit.FEWEST));
             return Exit.NOTHING;
         }
         var fit = new Fit(times, predicted);

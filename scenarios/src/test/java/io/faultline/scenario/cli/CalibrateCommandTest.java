@@ -83,4 +83,19 @@ class CalibrateCommandTest {
         assertThat(answer.code()).isEqualTo(Exit.MISSED);
         assertThat(answer.out()).containsPattern("--set protocol.preset.ttl=\\S+  \\(today 1m;");
     }
+
+    @Test
+    void oneMeasuredTimeIsTooFew() throws IOException {
+        var answer = calibrate("seconds\n25\n");
+        assertThat(answer.code()).isEqualTo(64);
+        assertThat(answer.err()).contains("times.csv has 1 time; measure at least 2");
+    }
+
+    @Test
+    void onePredictedTimeIsInconclusive() throws IOException {
+        var file = Files.writeString(folder.resolve("two.csv"), "seconds\n25\n26\n");
+        var answer = Cli.run("calibrate", scenario.toString(), "--measured=" + file, "--runs=1");
+        assertThat(answer.code()).isEqualTo(Exit.NOTHING);
+        assertThat(answer.out()).contains("1 run gave only one", "raise --runs");
+    }
 }
