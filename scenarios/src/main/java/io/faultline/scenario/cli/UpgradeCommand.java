@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.concurrent.Callable;
 
 /// `faultline upgrade`: a scenario file of an older version as one of the newest.
@@ -67,10 +70,28 @@ final class UpgradeCommand implements Callable<Integer> {
                                 "faultline: it says %s: %s now, which faultline/v1 assumed"
                                         .formatted(path, value)));
         if (inPlace) {
-            WholeFile.write(Path.of(scenario.name()), upgrade.text());
+            replace(Path.of(scenario.name()).toRealPath(), upgrade.text());
         } else {
             spec.commandLine().getOut().print(upgrade.text());
         }
         return Exit.OK;
+    }
+
+    /// Replaces a file atomically and keeps its mode. Until the new file has that mode, only its
+    /// owner can read it.
+    private static void replace(Path file, String text) throws IOException {
+        var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        if (view == null || !Files.isRegularFile(file)) {
+            WholeFile.write(file, text);
+            return;
+        }
+        var part = Files.createTempFile(file.getParent(), "upgrade", ".part");
+        try {
+            Files.writeString(part, text);
+            Files.setPosixFilePermissions(part, view.readAttributes().permissions());
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 }

@@ -1,27 +1,19 @@
 package io.faultline.scenario.format;
 
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.nodes.CollectionNode;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 import java.util.List;
 import java.util.Optional;
 
 /// Puts settings into a text that people wrote. All else stays as it is: comments, order and
-/// layout.
+/// layout. An alias is written out only where the change would otherwise affect a second place.
 public final class Insertion {
     private final String text;
+    private final TextNode root;
 
     private Insertion(String text) {
         this.text = text;
+        this.root = TextNode.of(text);
     }
 
     /// The text with one more setting, which it does not have.
@@ -29,20 +21,46 @@ public final class Insertion {
     /// @param path keys and indices from the top, such as `faults[0].crash.nodes`
     /// @param value as in a file
     public static String put(String text, String path, String value) {
-        return new Insertion(text).put(List.of(path.split("\\.|(?=\\[)")), value);
+        var steps = List.of(path.split("\\.|(?=\\[)"));
+        return unshared(text, steps).put(steps, value);
     }
 
     /// The text with another value for a setting that it has at the top.
     public static String replace(String text, String key, String value) {
+        var insertion = unshared(text, List.of(key));
+        return insertion.replaced(insertion.root.below(key).orElseThrow(), value);
+    }
+
+    /// The same document, in which no node on a path is an alias or has one.
+    private static Insertion unshared(String text, List<String> path) {
         var insertion = new Insertion(text);
-        var old = below(insertion.root(), key).orElseThrow();
-        return insertion.replaced(insertion.start(old), insertion.end(old), value);
+        for (var alias = insertion.alias(path); alias.isPresent(); alias = insertion.alias(path)) {
+            var value = YamlWriter.flow(alias.get().value());
+            insertion = new Insertion(insertion.replaced(alias.get(), value));
+        }
+        return insertion;
+    }
+
+    private Optional<TextNode> alias(List<String> path) {
+        var node = Optional.of(root);
+        for (var step : path) {
+            node = node.flatMap(parent -> parent.below(step));
+            var alias =
+                    node.flatMap(it ->
+                            it.target().isPresent()
+                                    ? Optional.of(it)
+                                    : root.aliasesOf(it).findFirst());
+            if (alias.isPresent()) {
+                return alias;
+            }
+        }
+        return Optional.empty();
     }
 
     private String put(List<String> path, String value) {
-        Node parent = root();
+        var parent = root;
         for (int i = 0; i < path.size(); i++) {
-            var below = below(parent, path.get(i));
+            var below = parent.below(path.get(i));
             if (below.isEmpty()) {
                 return put(parent, path.subList(i, path.size()), value);
             }
@@ -51,53 +69,27 @@ public final class Insertion {
         throw new IllegalArgumentException("it has " + String.join(".", path) + " already");
     }
 
-    private Node root() {
-        return new Compose(LoadSettings.builder().build()).composeString(text).orElseThrow();
-    }
-
-    private static Optional<Node> below(Node parent, String step) {
-        return switch (parent) {
-            case SequenceNode list when step.startsWith("[") ->
-                    Optional.of(
-                            list.getValue()
-                                    .get(Integer.parseInt(step.substring(1, step.length() - 1))));
-            case MappingNode mapping ->
-                    mapping.getValue().stream()
-                            .filter(entry -> key(entry).getValue().equals(step))
-                            .map(NodeTuple::getValueNode)
-                            .findFirst();
-            default -> Optional.empty();
-        };
-    }
-
-    private static ScalarNode key(NodeTuple entry) {
-        return (ScalarNode) entry.getKeyNode();
-    }
-
     /// Puts an entry into what is there: a mapping, or the name of a kind that stands alone.
-    private String put(Node parent, List<String> path, String value) {
-        if (parent instanceof ScalarNode kind) {
+    private String put(TextNode parent, List<String> path, String value) {
+        if (parent.isScalar()) {
             return replaced(
-                    start(kind),
-                    end(kind),
-                    "{ kind: " + kind.getValue() + ", " + entry(path, value, false) + " }");
+                    parent, "{ kind: " + parent.text() + ", " + entry(path, value, false) + " }");
         }
-        var mapping = (MappingNode) parent;
-        if (mapping.getValue().isEmpty()) {
-            return replaced(start(mapping), end(mapping), "{ " + entry(path, value, false) + " }");
+        var children = parent.children();
+        if (children.isEmpty()) {
+            return replaced(parent, "{ " + entry(path, value, false) + " }");
         }
-        var last = mapping.getValue().getLast();
-        int end = end(last.getValueNode());
-        boolean isJson = key(last).getScalarStyle() == ScalarStyle.DOUBLE_QUOTED;
-        if (mapping.getFlowStyle() == FlowStyle.FLOW) {
-            return replaced(end, end, ", " + entry(path, value, isJson));
+        var lastKey = children.get(children.size() - 2);
+        int end = end(children.getLast());
+        var entry = entry(path, value, lastKey.isDoubleQuoted());
+        if (parent.isFlow()) {
+            return replaced(end, end, ", " + entry);
         }
-        var newLine = text.contains("\r\n") ? "\r\n" : "\n";
-        int line = text.indexOf('\n', end);
+        var newLine = text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
+        int line = text.indexOf(newLine.charAt(newLine.length() - 1), end);
         int at = line < 0 ? text.length() : line + 1;
-        var indent = " ".repeat(last.getKeyNode().getStartMark().orElseThrow().getColumn());
-        return replaced(
-                at, at, (line < 0 ? newLine : "") + indent + entry(path, value, isJson) + newLine);
+        var indent = " ".repeat(lastKey.first().getStartMark().orElseThrow().getColumn());
+        return replaced(at, at, (line < 0 ? newLine : "") + indent + entry + newLine);
     }
 
     /// As in `recovery: { stops: all }`.
@@ -114,22 +106,13 @@ public final class Insertion {
         return text.substring(0, from) + by + text.substring(to);
     }
 
-    private int start(Node node) {
-        return at(node.getStartMark().orElseThrow());
+    private String replaced(TextNode node, String by) {
+        return replaced(at(node.first().getStartMark().orElseThrow()), end(node), by);
     }
 
-    /// Where a value ends. What comes after a list or a mapping without braces, up to the next key,
-    /// counts as a part of it for the library, but not for people.
-    private int end(Node node) {
-        if (node instanceof CollectionNode<?> many
-                && many.getFlowStyle() == FlowStyle.BLOCK
-                && !many.getValue().isEmpty()) {
-            return end(
-                    many.getValue().getLast() instanceof NodeTuple entry
-                            ? entry.getValueNode()
-                            : (Node) many.getValue().getLast());
-        }
-        int end = at(node.getEndMark().orElseThrow());
+    /// Where a value ends, without the line breaks after a block scalar.
+    private int end(TextNode node) {
+        int end = at(node.last().getEndMark().orElseThrow());
         while (end > 0 && "\r\n".indexOf(text.charAt(end - 1)) >= 0) {
             end--;
         }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /// A crash that only `faultline/v1` ends, and that nobody asks whether all others stop for it.
 class UpgradeCommandTest {
@@ -60,6 +63,28 @@ class UpgradeCommandTest {
         assertThat(upgraded.out()).isEmpty();
         assertThat(Files.readString(file)).contains("stops: all", "starts: any");
         assertThat(fingerprint(file)).isEqualTo(fingerprint(Files.writeString(write("old"), OLD)));
+    }
+
+    @Test
+    void anchorsAndAliasesStay() throws IOException {
+        var old =
+                OLD.replace("chaos: 20s, quiet: 10s", "chaos: &long 20s, quiet: *long")
+                        .replace("{ sometimes: [recovery-completed] }", "\n  slo: *long");
+        var before = fingerprint(Files.writeString(file, old));
+
+        assertThat(Cli.run("upgrade", file.toString(), "--exact", "--in-place").code()).isZero();
+        assertThat(Files.readString(file)).contains("faultline/v2", "quiet: *long", "slo: *long");
+        assertThat(fingerprint(file)).isEqualTo(before);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void theFileKeepsItsMode() throws IOException {
+        var mode = PosixFilePermissions.fromString("rw-r-----");
+        Files.setPosixFilePermissions(file, mode);
+
+        assertThat(Cli.run("upgrade", file.toString(), "--in-place").code()).isZero();
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
     }
 
     @Test

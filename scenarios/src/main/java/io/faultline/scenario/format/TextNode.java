@@ -1,0 +1,129 @@
+package io.faultline.scenario.format;
+
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A node of YAML with its position in the text. Unlike in the library's tree, an alias is a node
+/// of its own, with its own position.
+///
+/// @param first the event that opens it
+/// @param last its last event with any text: comments after a block are not part of the block
+/// @param children the items of a list, or the keys and values of a mapping in turn
+/// @param target what it refers to, if it is an alias
+record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<TextNode> target) {
+
+    private static final Place NOWHERE = Place.whole("");
+
+    /// The root of a valid document.
+    static TextNode of(String text) {
+        var settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+        var events = new Parse(settings).parseString(text).iterator();
+        var event = events.next();
+        while (!(event instanceof NodeEvent)) {
+            event = events.next();
+        }
+        return read((NodeEvent) event, events, new HashMap<>());
+    }
+
+    private static TextNode read(
+            NodeEvent first, Iterator<Event> events, Map<Anchor, TextNode> anchors) {
+        if (first instanceof AliasEvent alias) {
+            return new TextNode(
+                    first, first, List.of(), Optional.of(anchors.get(alias.getAlias())));
+        }
+        var children = new ArrayList<TextNode>();
+        Event last = first;
+        if (first instanceof CollectionStartEvent collection) {
+            last = events.next();
+            while (!(last instanceof CollectionEndEvent)) {
+                children.add(read((NodeEvent) last, events, anchors));
+                last = events.next();
+            }
+            last = collection.isFlow() ? last : children.getLast().last;
+        }
+        var node = new TextNode(first, last, children, Optional.empty());
+        first.getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
+        return node;
+    }
+
+    /// The value of a key, or the item with an index such as `[0]`.
+    Optional<TextNode> below(String step) {
+        if (first instanceof MappingStartEvent) {
+            return keys().filter(i -> children.get(i).text().equals(step))
+                    .mapToObj(i -> children.get(i + 1))
+                    .findFirst();
+        }
+        return step.startsWith("[") && !children.isEmpty()
+                ? Optional.of(children.get(Integer.parseInt(step.substring(1, step.length() - 1))))
+                : Optional.empty();
+    }
+
+    private IntStream keys() {
+        return IntStream.range(0, children.size() / 2).map(i -> 2 * i);
+    }
+
+    /// The aliases in this node that refer to another one.
+    Stream<TextNode> aliasesOf(TextNode anchored) {
+        return target.filter(it -> it.first.equals(anchored.first)).isPresent()
+                ? Stream.of(this)
+                : children.stream().flatMap(child -> child.aliasesOf(anchored));
+    }
+
+    boolean isScalar() {
+        return first instanceof ScalarEvent;
+    }
+
+    boolean isFlow() {
+        return first instanceof CollectionStartEvent collection && collection.isFlow();
+    }
+
+    boolean isDoubleQuoted() {
+        return first instanceof ScalarEvent scalar
+                && scalar.getScalarStyle() == ScalarStyle.DOUBLE_QUOTED;
+    }
+
+    /// The text of a scalar, or of an alias of one.
+    String text() {
+        return ((ScalarEvent) target.orElse(this).first).getValue();
+    }
+
+    /// Its value, with all aliases resolved.
+    Yaml value() {
+        return switch (first) {
+            case AliasEvent _ -> target.orElseThrow().value();
+            case ScalarEvent scalar ->
+                    new Yaml.Scalar(
+                            NOWHERE,
+                            text(),
+                            scalar.getImplicit().canOmitTagInPlainScalar()
+                                    ? YamlReader.typeOf(text())
+                                    : Yaml.Type.TEXT);
+            case MappingStartEvent _ ->
+                    new Yaml.Mapping(NOWHERE, keys().mapToObj(this::entry).toList());
+            default -> new Yaml.Sequence(NOWHERE, children.stream().map(TextNode::value).toList());
+        };
+    }
+
+    private Yaml.Entry entry(int key) {
+        return new Yaml.Entry(
+                (Yaml.Scalar) children.get(key).value(), children.get(key + 1).value());
+    }
+}
