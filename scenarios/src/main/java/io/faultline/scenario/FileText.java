@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
@@ -61,9 +62,12 @@ public final class FileText {
                 main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
     }
 
+    /// Changes a path. In a scenario each dollar sign of a path is doubled.
     private static Mapping changed(Mapping mapping, String key, UnaryOperator<String> change) {
-        return mapping.get(key).orElse(null) instanceof Scalar(var place, var text, var type)
-                ? mapping.with(key, new Scalar(place, change.apply(text), type))
-                : mapping;
+        if (!(mapping.get(key).orElse(null) instanceof Scalar(var place, var text, var type))) {
+            return mapping;
+        }
+        var path = change.apply(text.replace("$$", "$"));
+        return mapping.with(key, Parameters.protect(new Scalar(place, path, type)));
     }
 }

@@ -18,18 +18,10 @@ public final class ScenarioWriter {
         var comment =
                 scenario.params().entrySet().stream()
                         .map(entry ->
-                                "# parameter %s was %s\n"
-                                        .formatted(
-                                                entry.getKey(), oneLine(entry.getValue().text())))
+                                "parameter %s was %s".formatted(entry.getKey(), entry.getValue()))
+                        .map(YamlWriter::comment)
                         .collect(Collectors.joining());
         var tree = Unbinder.tree(scenario.withoutParams());
         return comment + YamlWriter.write(Parameters.protect(tree));
-    }
-
-    private static String oneLine(String text) {
-        return text.codePoints()
-                .map(c -> Character.isISOControl(c) ? ' ' : c)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
     }
 }

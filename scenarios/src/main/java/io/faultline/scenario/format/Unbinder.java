@@ -73,7 +73,7 @@ public final class Unbinder {
         return switch (value) {
             case String text -> new Scalar(NOWHERE, text, Yaml.Type.TEXT);
             case Sought sought -> new Scalar(NOWHERE, sought.toString(), Yaml.Type.TEXT);
-            case Literal(var text) -> new Scalar(NOWHERE, text, YamlReader.typeOf(text));
+            case Literal(var text) -> literal(text);
             case Boolean truth -> new Scalar(NOWHERE, truth.toString(), Yaml.Type.BOOLEAN);
             case Integer number -> new Scalar(NOWHERE, number.toString(), Yaml.Type.INTEGER);
             case Long number -> new Scalar(NOWHERE, number.toString(), Yaml.Type.INTEGER);
@@ -89,6 +89,13 @@ public final class Unbinder {
                         : record((Record) value);
             }
         };
+    }
+
+    /// Numbers and booleans need no quotes. The empty text, `~` and `null` do: without them they
+    /// are no value at all.
+    private static Scalar literal(String text) {
+        var type = YamlReader.typeOf(text);
+        return new Scalar(NOWHERE, text, type == Yaml.Type.NULL ? Yaml.Type.TEXT : type);
     }
 
     private Entry entry(Pattern<?> pattern) {
@@ -137,6 +144,7 @@ public final class Unbinder {
         var key = type.getAnnotation(Shorthand.class).value();
         var defaults =
                 Component.of(type).stream()
+                        .filter(component -> !component.hasOthers())
                         .collect(Collectors.toMap(Component::name, Component::byDefault));
         var said =
                 whole.entries().stream()

@@ -5,12 +5,17 @@ import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
 
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
 import java.util.stream.Collectors;
 
 /// Prints a tree as YAML: one key to a line, and on one line what is small.
 public final class YamlWriter {
     private static final int WIDTH = 100;
     private static final String INDENT = "  ";
+
+    /// YAML allows a longer key only after the indicator `?`.
+    private static final int LONGEST_KEY = 1024;
 
     private final StringBuilder out = new StringBuilder();
 
@@ -31,7 +36,9 @@ public final class YamlWriter {
             int start = out.length();
             out.append(lead.isEmpty() ? INDENT.repeat(depth) : lead);
             lead = "";
-            out.append(text(entry.key())).append(':');
+            var key = text(entry.key());
+            out.append(key.length() < LONGEST_KEY ? key : "? " + key + "\n" + INDENT.repeat(depth));
+            out.append(':');
             int room = WIDTH - (out.length() - start) - 1;
             var flow = flow(entry.value());
             switch (entry.value()) {
@@ -168,7 +175,18 @@ public final class YamlWriter {
         return quoted.append('"').toString();
     }
 
+    /// A comment of one line. Characters that would end it, or that YAML forbids, become spaces.
+    public static String comment(String text) {
+        var comment = new StringBuilder("# ");
+        text.codePoints().forEach(c -> comment.appendCodePoint(isBreakOrControl(c) ? ' ' : c));
+        return comment.append('\n').toString();
+    }
+
     private static boolean isBreakOrControl(int c) {
-        return Character.isISOControl(c) || c == 0x2028 || c == 0x2029 || c == 0xfeff;
+        return Character.isISOControl(c)
+                || c == 0x2028
+                || c == 0x2029
+                || c == 0xfeff
+                || !StreamReader.isPrintable(c);
     }
 }

@@ -1,0 +1,276 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.YamlReader;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Every scenario survives being written and parsed again. That is how it reaches a worker JVM and
+/// how results store it.
+class RoundTripTest {
+
+    private static final boolean VALIDATION = Boolean.getBoolean("validation");
+    private static final int DRAWS = VALIDATION ? 10 : 1;
+    private static final int STRIDE = VALIDATION ? 1 : 12;
+
+    private static final List<String> PIECES =
+            List.of(
+                    "",
+                    " ",
+                    "  ",
+                    "\t",
+                    "\n",
+                    "\n\n",
+                    "\r",
+                    "\r\n",
+                    "a",
+                    "b c",
+                    "$",
+                    "$x",
+                    "$$",
+                    "$(x)",
+                    "${x}",
+                    "null",
+                    "Null",
+                    "~",
+                    "yes",
+                    "true",
+                    "FALSE",
+                    "007",
+                    "0x1F",
+                    "0o7",
+                    "-1",
+                    "+1",
+                    "1.",
+                    "1e3",
+                    ".inf",
+                    ".NaN",
+                    "5ms",
+                    "#",
+                    " #",
+                    ":",
+                    ": ",
+                    "- ",
+                    "-",
+                    "? ",
+                    "---",
+                    "...",
+                    "|",
+                    ">",
+                    "&a",
+                    "*a",
+                    "!t",
+                    "%",
+                    "@",
+                    "`",
+                    "'",
+                    "\"",
+                    "\\",
+                    "[",
+                    "]",
+                    "{",
+                    "}",
+                    ",",
+                    "<<",
+                    "=",
+                    "= 1",
+                    "/",
+                    "texts",
+                    "kind",
+                    "\0",
+                    "\u0007",
+                    "\u001b[0m",
+                    "\u007f",
+                    "\u0085",
+                    "\u00a0",
+                    "\u200b",
+                    "\u2028",
+                    "\u3000",
+                    "\ufeff",
+                    "\ufffe",
+                    "\uffff",
+                    "\ud800",
+                    "\udc00",
+                    "é",
+                    "日本",
+                    "🙂",
+                    "k".repeat(1100),
+                    "x🙂".repeat(400));
+
+    /// Each `TEXT` stands for a text.
+    private static final String PROGRAMS =
+            """
+            apiVersion: faultline/v2
+            name: texts
+            about: TEXT
+            programs:
+              app:
+                main: io.faultline.scenario.cli.Main
+                arguments: [TEXT, TEXT]
+                properties: { ? TEXT : TEXT }
+                environment: { ? TEXT : TEXT }
+                files: { folder: ., ? TEXT : TEXT }
+              twin: { like: app, arguments: [TEXT] }
+            roles: { leader: { printed: TEXT, until: TEXT } }
+            phases: { chaos: 10s }
+            faults:
+              - after: { printed: { line: TEXT } }
+                kill: { nodes: { role: leader } }
+            expect:
+              observed: [{ printed: { line: TEXT } }]
+            """;
+
+    private final ScenarioParser parser = new ScenarioParser();
+
+    @TempDir Path folder;
+
+    @Test
+    void textsOfProgramsSurvive() {
+        var random = new Random(1);
+        var drawn = Stream.generate(() -> text(random)).limit(DRAWS * 100L);
+        var accepted = new AtomicInteger();
+        Stream.concat(PIECES.stream(), drawn)
+                .forEach(text -> {
+                    var source =
+                            PROGRAMS.replace("? TEXT", "? " + quoted(text))
+                                    .replace("TEXT", quoted(text.replace("$", "$$")));
+                    Scenario scenario;
+                    try {
+                        scenario = parse(source);
+                    } catch (ScenarioException _) {
+                        return; // such as a file name that leaves the directory
+                    }
+                    accepted.incrementAndGet();
+                    var app = again(scenario).programs().orElseThrow().whole("app");
+                    assertThat(app.arguments()).containsOnly(new Literal(text));
+                    assertThat(app.properties()).isEqualTo(Map.of(text, new Literal(text)));
+                });
+        assertThat(accepted).hasValueGreaterThan(120);
+    }
+
+    /// Any key or value of a scenario that uses every part of the format is replaced. What the
+    /// parser then accepts must survive.
+    @Test
+    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    void textsSurviveWhereverTheyAreAccepted() throws IOException {
+        var text = Files.readString(Path.of("src/test/resources/valid/everything.yaml"));
+        var tree = YamlReader.read("", text, new Problems()).orElseThrow();
+        var words = words(tree).distinct().toList();
+        var random = new Random(2);
+        int accepted = 0;
+        for (var word : words) {
+            for (int i = 0; i < DRAWS; i++) {
+                var awkward = text(random);
+                Scenario scenario;
+                try {
+                    scenario = parse(json(tree, it -> it.equals(word) ? awkward : it));
+                } catch (ScenarioException _) {
+                    continue;
+                }
+                accepted++;
+                again(scenario);
+            }
+        }
+        assertThat(accepted).isGreaterThan(5);
+    }
+
+    @Test
+    void theCatalogueSurvivesWithTheFaultsThatSeedsDraw() {
+        var all = Catalogue.load().all();
+        for (int i = 0; i < all.size(); i += STRIDE) {
+            var source = all.get(i);
+            var scenario = parser.parse(source, Map.of());
+            again(scenario);
+            var swarm =
+                    scenario.swarm().isPresent()
+                            ? scenario
+                            : parser.parse(source, Map.of("swarm", "{}"));
+            again(swarm.withSeed(source.name().hashCode()).drawn());
+        }
+    }
+
+    @Test
+    void theValueOfAParameterCannotBreakItsComment() {
+        var source = PROGRAMS.replace("[TEXT]", "[$p]") + "params: { p: VALUE }\n";
+        PIECES.stream()
+                .filter(piece -> !piece.contains("$"))
+                .forEach(piece -> again(parse(source.replace("VALUE", quoted(piece)))));
+    }
+
+    @Test
+    void aDollarSignInTheNameOfADirectorySurvives() throws IOException {
+        folder = Files.createDirectory(folder.resolve("a$b"));
+        var scenario = again(parse(PROGRAMS));
+
+        assertThat(parse(FileText.outOf(folder, PROGRAMS))).isEqualTo(scenario);
+    }
+
+    private Scenario parse(String text) {
+        return parser.parse(new Source("s.yaml", text, Optional.of(folder)), Map.of());
+    }
+
+    /// Writes a scenario, stores it as results do, and reads it again.
+    private Scenario again(Scenario scenario) {
+        var written = ScenarioWriter.write(scenario);
+        var again = parse(written);
+        assertThat(again).as(written).isEqualTo(scenario.withoutParams());
+        assertThat(FileText.outOf(folder, FileText.into(folder, written))).isEqualTo(written);
+        return again;
+    }
+
+    private static String text(Random random) {
+        return random.ints(1 + random.nextInt(5), 0, PIECES.size())
+                .mapToObj(i -> PIECES.get(i) + (random.nextInt(4) == 0 ? "\n" : ""))
+                .collect(Collectors.joining());
+    }
+
+    /// Quotes without the writer that is being tested.
+    private static String quoted(String text) {
+        return text.chars()
+                .mapToObj(c -> "\\u%04x".formatted(c))
+                .collect(Collectors.joining("", "\"", "\""));
+    }
+
+    private static Stream<String> words(Yaml node) {
+        return switch (node) {
+            case Yaml.Scalar scalar ->
+                    scalar.type() == Yaml.Type.TEXT ? Stream.of(scalar.text()) : Stream.empty();
+            case Yaml.Sequence(_, var items) -> items.stream().flatMap(RoundTripTest::words);
+            case Yaml.Mapping(_, var entries) -> entries.stream().flatMap(e -> words(e.value()));
+        };
+    }
+
+    private static String json(Yaml node, UnaryOperator<String> change) {
+        return switch (node) {
+            case Yaml.Scalar(_, var text, var type) ->
+                    type == Yaml.Type.TEXT ? quoted(change.apply(text)) : text;
+            case Yaml.Sequence(_, var items) ->
+                    items.stream()
+                            .map(item -> json(item, change))
+                            .collect(Collectors.joining(",\n", "[", "]"));
+            case Yaml.Mapping(_, var entries) ->
+                    entries.stream()
+                            .map(e ->
+                                    "? " + json(e.key(), change) + " : " + json(e.value(), change))
+                            .collect(Collectors.joining(",\n", "{", "}"));
+        };
+    }
+}
