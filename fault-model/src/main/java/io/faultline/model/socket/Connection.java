@@ -33,6 +33,9 @@ final class Connection implements Ports.Holder {
     /// So many segments at the start are acknowledged at once.
     private static final int AT_ONCE = 16;
 
+    /// The least time between two responses to invalid segments: `tcp_invalid_ratelimit`.
+    private static final long INVALID_RATE_LIMIT = 500_000_000;
+
     private static final long SECOND = 1_000_000_000;
     private static final byte[] NO_BYTES = {};
     private static final long NEVER = Long.MAX_VALUE;
@@ -64,6 +67,7 @@ final class Connection implements Ports.Holder {
     private long wake = NEVER;
     private long acknowledgeAt = NEVER;
     private long forgetAt = NEVER;
+    private long answersInvalidAt;
     private long lastHeard;
     private int probes;
     private int received;
@@ -243,10 +247,7 @@ final class Connection implements Ports.Holder {
         probes = 0;
         if (segment.flag() == Flag.RST) {
             if (isExpected(segment)) {
-                fail(
-                        state == State.CONNECTING
-                                ? ECONNREFUSED
-                                : receiver.hasEnded() ? EPIPE : ECONNRESET);
+                takeReset();
             }
             return;
         }
@@ -258,7 +259,7 @@ final class Connection implements Ports.Holder {
             if (state == State.ACCEPTING && !segment.acknowledges()) {
                 return; // Its answer will be repeated.
             }
-            acknowledge(); // The other end has forgotten this connection, and finds out (RFC 5961).
+            answerInvalid(); // A peer that has forgotten this connection finds out (RFC 5961).
             return;
         }
         if (state == State.ACCEPTING && !establish(segment)) {
@@ -283,6 +284,14 @@ final class Connection implements Ports.Holder {
                 ? reset.acknowledged() == sender.next()
                 : reset.sequence() >= receiver.next()
                         && reset.sequence() <= receiver.next() + receiver.offer();
+    }
+
+    private void takeReset() {
+        switch (state) {
+            case TIME_WAIT -> over(); // It was closed in order: no error (RFC 9293, 3.10.7.4).
+            case CONNECTING -> fail(ECONNREFUSED);
+            default -> fail(receiver.hasEnded() ? EPIPE : ECONNRESET);
+        }
     }
 
     private void receiveAnswer(Segment segment) {
@@ -323,7 +332,7 @@ final class Connection implements Ports.Holder {
     private void takeData(Segment segment) {
         if (segment.end() == segment.sequence()) {
             if (segment.sequence() < receiver.next()) {
-                acknowledge(); // It only asks whether this end is there.
+                answerInvalid(); // A probe, or the late duplicate of an acknowledgement.
             }
             return;
         }
@@ -413,6 +422,16 @@ final class Connection implements Ports.Holder {
 
     private void acknowledge() {
         send(sender.next(), Flag.NONE, NO_BYTES);
+    }
+
+    /// Acknowledges a SYN, or an empty segment before the window. The response may itself arrive
+    /// late and be acknowledged, so Linux limits the rate (`tcp_oow_rate_limited`).
+    private void answerInvalid() {
+        long now = Kronos.currentTime();
+        if (now >= answersInvalidAt) {
+            answersInvalidAt = now + INVALID_RATE_LIMIT;
+            acknowledge();
+        }
     }
 
     /// Asks whether the other end is there, and how much it takes: by a byte that it has got.
