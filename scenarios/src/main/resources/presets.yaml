@@ -473,7 +473,7 @@ zookeeper-sessions:
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java#L422, https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java#L1263]
     - what: "a session ends with a tick of the leader"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ExpiryQueue.java#L54]
-    - what: "the time-out is not below 2 ticks and not above 20"
+    - what: "the server grants a timeout between minSessionTimeout and maxSessionTimeout, by default 2 and 20 ticks"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServer.java#L1394]
     - what: "followers tell the leader of their clients every half tick"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java#L778]
@@ -481,7 +481,9 @@ zookeeper-sessions:
   parameters:
     sessionTimeout: { is: 10s, unit: ms }
     tickTime: { is: 2s, unit: ms }
+    minSessionTimeout: { is: 2 * tickTime, unit: ms }
+    maxSessionTimeout: { is: 20 * tickTime, unit: ms }
   protocol:
-    detector: { kind: session, heartbeat: = sessionTimeout / 3 at most 10s, timeout: = sessionTimeout at least 2 * tickTime at most 20 * tickTime, tick: = tickTime, relay: = tickTime / 2 }
+    detector: { kind: session, heartbeat: = sessionTimeout / 3 at least minSessionTimeout / 3 at most maxSessionTimeout / 3 at most 10s, timeout: = sessionTimeout at least minSessionTimeout at most maxSessionTimeout, tick: = tickTime, relay: = tickTime / 2 }
     suspicion: { healing: by-heartbeat }
     quorum: ungated

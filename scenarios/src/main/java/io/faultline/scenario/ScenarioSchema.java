@@ -171,6 +171,10 @@ public final class ScenarioSchema {
         properties.put("kind", Map.of("const", name));
         properties.put(
                 "file", text("a file of the system that has them", Map.of("type", "string")));
+        if (Presets.fileKeys(name).contains("master")) {
+            properties.put(
+                    "master", text("which master of that file is meant", Map.of("type", "string")));
+        }
         Presets.parameters(name)
                 .forEach((key, parameter) -> {
                     var value =

@@ -9,7 +9,6 @@ import io.faultline.scenario.preset.Formula;
 import io.faultline.scenario.preset.Presets;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -76,9 +75,7 @@ public record TimeoutChangedInPart() implements Rule {
     }
 
     private static Map<String, Amount> with(String preset, String parameter, Amount value) {
-        var parameters = new HashMap<>(Presets.defaults(preset)); // has no order
-        parameters.put(parameter, value);
-        return parameters;
+        return Presets.withDefaults(preset, Map.of(parameter, value));
     }
 
     /// How much the setting grows with the time-out.

@@ -8,11 +8,16 @@ import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.preset.config.ConfigException;
+import io.faultline.scenario.preset.config.ConfigFile;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// What a scenario says behind `preset`: a name, or a `kind` with settings of the real system, as
@@ -24,6 +29,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
 
     private static final String KIND = "kind";
     private static final String FILE = "file";
+    private static final String MASTER = "master";
 
     /// Nothing if it is wrong, which is said.
     static Optional<ChosenPreset> read(Yaml given, Inputs inputs) {
@@ -45,13 +51,12 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
             return Optional.empty();
         }
         var parameters = new HashMap<String, Amount>(); // has no order
-        if (given instanceof Mapping(_, var entries)) {
-            entries.stream()
-                    .filter(entry -> entry.name().equals(FILE))
-                    .forEach(entry -> parameters.putAll(inFile(name, entry.value(), inputs)));
-            entries.stream()
-                    .filter(entry -> !entry.name().equals(KIND) && !entry.name().equals(FILE))
+        if (given instanceof Mapping mapping) {
+            mapping.entries().stream()
+                    .filter(entry ->
+                            !entry.name().equals(KIND) && !fileKeys(name).contains(entry.name()))
                     .forEach(entry -> add(name, entry, parameters, problems));
+            parameters.putAll(inFile(name, mapping, Set.copyOf(parameters.keySet()), inputs));
         }
         return Optional.of(new ChosenPreset(name, place, parameters));
     }
@@ -62,7 +67,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
         var meant = meant(known, entry.name());
         if (meant.isEmpty()) {
             var all = new ArrayList<>(known.keySet());
-            all.add(FILE);
+            all.addAll(fileKeys(preset));
             problems.add(
                     entry.key().place(),
                     "unknown setting '%s' of preset '%s'%s"
@@ -90,40 +95,65 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
                 .findFirst();
     }
 
-    /// The parameters that a file of the system has. What else it says does not matter here.
-    private static Map<String, Amount> inFile(String preset, Yaml file, Inputs inputs) {
-        var parameters = new HashMap<String, Amount>(); // has no order
-        if (!(file instanceof Scalar(var place, var name, _))) {
-            inputs.problems().add(file.place(), "'file' is a name, but this is " + file.noun());
-            return parameters;
-        }
-        var known = Presets.parameters(preset);
-        var text = inputs.text(place, name);
-        text.map(it -> SettingsFile.read(name, it, inputs.problems()))
-                .ifPresent(settings ->
-                        settings.forEach((key, value) ->
-                                meant(known, key)
-                                        .ifPresent(meant -> {
-                                            try {
-                                                parameters.put(meant, known.get(meant).read(value));
-                                            } catch (IllegalArgumentException e) {
-                                                inputs.problems()
-                                                        .add(
-                                                                place,
-                                                                "%s: '%s': %s"
-                                                                        .formatted(
-                                                                                name,
-                                                                                key,
-                                                                                e.getMessage()));
-                                            }
-                                        })));
-        if (text.isPresent() && parameters.isEmpty()) {
+    /// The keys that say which file to read, and which part of it.
+    static List<String> fileKeys(String preset) {
+        return preset.equals(SentinelMasters.PRESET) ? List.of(FILE, MASTER) : List.of(FILE);
+    }
+
+    /// The parameters that a file of the system sets. Each is remarked with its file and line.
+    ///
+    /// @param overridden those that the scenario sets itself
+    private static Map<String, Amount> inFile(
+            String preset, Mapping given, Set<String> overridden, Inputs inputs) {
+        var file = name(given, FILE, inputs.problems());
+        var master =
+                fileKeys(preset).contains(MASTER)
+                        ? name(given, MASTER, inputs.problems())
+                        : Optional.<Scalar>empty();
+        if (master.isPresent() && given.get(FILE).isEmpty()) {
             inputs.problems()
                     .add(
-                            place,
-                            "%s has none of the settings that matter to preset '%s': %s"
-                                    .formatted(name, preset, String.join(", ", known.keySet())));
+                            master.get().place(),
+                            "'master' chooses a master of a sentinel.conf; name that in 'file'");
         }
-        return parameters;
+        var text = file.flatMap(it -> inputs.text(it.place(), it.text()));
+        if (text.isEmpty()) {
+            return Map.of();
+        }
+        var place = file.get().place();
+        Consumer<String> remarks =
+                note ->
+                        inputs.remarks()
+                                .accept("preset '%s': %s".formatted(preset, printable(note)));
+        var config =
+                new ConfigFile(
+                        inputs.beside(place).orElseThrow().resolve(file.get().text()),
+                        text.get(),
+                        remarks);
+        try {
+            var settings =
+                    SettingsFile.read(
+                            new SettingsFile.Request(
+                                    preset, config, file.get(), master, overridden));
+            settings.notes().forEach(remarks);
+            return settings.parameters();
+        } catch (ConfigException e) {
+            inputs.problems().add(e.place(), printable(e.getMessage()));
+            return Map.of();
+        }
+    }
+
+    private static Optional<Scalar> name(Mapping given, String key, Problems problems) {
+        var value = given.get(key);
+        value.filter(it -> !(it instanceof Scalar))
+                .ifPresent(it ->
+                        problems.add(
+                                it.place(),
+                                "'%s' is a name, but this is %s".formatted(key, it.noun())));
+        return value.filter(Scalar.class::isInstance).map(Scalar.class::cast);
+    }
+
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 }

@@ -29,6 +29,13 @@ public record Formula(String text) {
         return List.of(text.split(" ")).contains(parameter);
     }
 
+    /// Whether it is a parameter with limits that always apply and that go by one of some others.
+    boolean limits(String parameter, Collection<String> others) {
+        return text.startsWith(SIGN + parameter + " at ")
+                && !text.contains(" if ")
+                && others.stream().anyMatch(this::goesBy);
+    }
+
     /// The setting with values for the parameters.
     public String fill(Map<String, Amount> parameters) {
         return Arrays.stream(text.substring(SIGN.length()).split(" \\.\\. "))

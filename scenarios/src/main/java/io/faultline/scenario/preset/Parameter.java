@@ -9,10 +9,16 @@ import java.util.Optional;
 
 /// A setting of the real system from which settings of the model follow.
 public record Parameter(
-        @Setting("what it is by default") String is,
+        @Setting("what it is by default: a value, or a product of a number and a parameter")
+                String is,
         @Setting("what a bare number counts there: ms, s or m; nothing if it is no time")
                 Optional<String> unit,
         @Setting("other names that it is known by") List<String> or) {
+
+    /// Whether its default follows from another parameter, as in `2 * tickTime`.
+    boolean isDerived() {
+        return is.contains(" ");
+    }
 
     /// Its value from a text: a duration, or a number as in the files of the system. Of a switch,
     /// `true` is 1.

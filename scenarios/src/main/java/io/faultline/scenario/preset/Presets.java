@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The presets: `protocol: { preset: kubernetes }` stands for the settings of that system, and
@@ -38,7 +37,7 @@ public final class Presets {
 
     /// Read when the first of them is asked for.
     private static final class File {
-        static final Mapping ALL = read();
+        static final Mapping ALL = read(NAME);
     }
 
     private Presets() {}
@@ -66,7 +65,7 @@ public final class Presets {
         return YamlWriter.write(filled(name, Map.of()));
     }
 
-    private static <T extends Record> T bound(Class<T> type, Yaml written, String name) {
+    static <T extends Record> T bound(Class<T> type, Yaml written, String name) {
         var problems = new Problems();
         return new Binder(problems)
                 .bind(type, written, name)
@@ -77,12 +76,12 @@ public final class Presets {
         return File.ALL;
     }
 
-    private static Mapping read() {
-        try (var in = Presets.class.getResourceAsStream(NAME)) {
+    static Mapping read(String resource) {
+        try (var in = Presets.class.getResourceAsStream(resource)) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             var problems = new Problems();
             return (Mapping)
-                    YamlReader.read(NAME, text, problems)
+                    YamlReader.read(resource, text, problems)
                             .orElseThrow(
                                     () -> new IllegalStateException(problems.sorted().toString()));
         } catch (IOException e) {
@@ -118,19 +117,44 @@ public final class Presets {
 
     /// The parameters that are beyond what the system takes.
     private static Stream<String> cuts(String name, Map<String, Amount> given) {
+        if (given.isEmpty()) {
+            return Stream.empty();
+        }
         var parameters = withDefaults(name, given);
-        return given.keySet().stream()
+        var formulas =
+                formulas(name).values().stream().map(it -> spelledOut(name, it, given)).toList();
+        return parameters.keySet().stream()
+                .filter(parameter ->
+                        given.containsKey(parameter)
+                                || formulas.stream()
+                                        .anyMatch(it -> it.limits(parameter, given.keySet())))
                 .sorted()
                 .flatMap(parameter ->
-                        Formula.cut(parameter, formulas(name).values(), parameters)
+                        Formula.cut(parameter, formulas, parameters)
                                 .map(cut ->
                                         "preset '%s': %s %s %s"
                                                 .formatted(
                                                         name,
                                                         parameter,
-                                                        given.get(parameter).text(),
+                                                        parameters.get(parameter).text(),
                                                         cut))
                                 .stream());
+    }
+
+    /// A formula with `2 * tickTime` in place of a parameter that is left at such a default.
+    private static Formula spelledOut(String name, Formula formula, Map<String, Amount> given) {
+        var text = formula.text();
+        for (var entry : parameters(name).entrySet()) {
+            if (entry.getValue().isDerived() && !given.containsKey(entry.getKey())) {
+                text = text.replace(entry.getKey(), entry.getValue().is());
+            }
+        }
+        return new Formula(text);
+    }
+
+    /// The keys beside `kind` that say which file a preset reads, and which part of it.
+    public static List<String> fileKeys(String name) {
+        return ChosenPreset.fileKeys(name);
     }
 
     /// The parameters that a scenario gives to the preset that it names.
@@ -171,10 +195,17 @@ public final class Presets {
         return preset.with(PROTOCOL, filled(preset.get(PROTOCOL).orElseThrow(), parameters));
     }
 
-    private static Map<String, Amount> withDefaults(String name, Map<String, Amount> given) {
-        var parameters = new HashMap<>(defaults(name)); // has no order
-        parameters.putAll(given);
-        return parameters;
+    /// All parameters of a preset: those that are given, and the defaults of the others.
+    public static Map<String, Amount> withDefaults(String name, Map<String, Amount> given) {
+        var values = new HashMap<>(given); // has no order
+        parameters(name)
+                .forEach((key, parameter) ->
+                        values.putIfAbsent(
+                                key,
+                                parameter.isDerived()
+                                        ? new Formula("= " + parameter.is()).begin(values)
+                                        : parameter.read(parameter.is())));
+        return values;
     }
 
     private static Scalar reckoned(Place place, String text) {
@@ -187,11 +218,7 @@ public final class Presets {
 
     /// What the parameters of a preset are by default.
     public static Map<String, Amount> defaults(String name) {
-        return parameters(name).entrySet().stream()
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey,
-                                entry -> entry.getValue().read(entry.getValue().is())));
+        return withDefaults(name, Map.of());
     }
 
     /// The parameters of a preset, by their names in the files of the system.

@@ -1,86 +1,254 @@
 package io.faultline.scenario.preset;
 
-import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.format.Yaml;
-import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.preset.config.ConfigEntry;
+import io.faultline.scenario.preset.config.ConfigException;
+import io.faultline.scenario.preset.config.ConfigFile;
+import io.faultline.scenario.preset.config.ConfigFormat;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The settings in a file of the real system, by their paths: `bootstrap.dcs.ttl`.
-///
-/// It is YAML or JSON by its name, or has properties as Hadoop writes them, or a setting on each
-/// line, `ttl 30` or `ttl = 30`, which may stand in blocks between braces. In Sentinel's the line
-/// names a master as well.
+/// The parameters of a preset that a configuration file of the real system sets.
 final class SettingsFile {
+    private static final int MOST_IGNORED = 3;
 
-    private static final Pattern LINE =
-            Pattern.compile(
-                    "\\s*\"?([\\w.-]+)\"?\\s*[\\s=:]\\s*\"?([^\"{}#;,\\s]*)\"?\\s*([{]?).*");
+    private final Request request;
+    private final FileLayout layout;
+    private final List<ConfigEntry> entries;
+    private final boolean isOfSystem;
+    private final Map<String, Amount> parameters = new HashMap<>(); // has no order
+    private final List<String> notes = new ArrayList<>();
+    private int found;
 
-    private static final Pattern OF_SENTINEL =
-            Pattern.compile("\\s*sentinel\\s+([\\w-]+)\\s+\\S+\\s(?:.*\\s)?(\\S+)\\s*");
+    /// What a scenario asks of a file.
+    ///
+    /// @param named the name that it gives the file
+    /// @param master the Sentinel master that it chooses
+    /// @param overridden the parameters that it sets itself
+    record Request(
+            String preset,
+            ConfigFile file,
+            Scalar named,
+            Optional<Scalar> master,
+            Set<String> overridden) {}
 
-    private static final Pattern PROPERTY =
-            Pattern.compile("<name>\\s*([^<]*?)\\s*</name>\\s*<value>\\s*([^<]*?)\\s*</value>");
+    private SettingsFile(Request request, FileLayout layout, ConfigFormat format) {
+        this.request = request;
+        this.layout = layout;
+        var all = format.read(request.file());
+        this.entries =
+                request.preset().equals(SentinelMasters.PRESET)
+                        ? SentinelMasters.choose(all, request.master(), request.named().place())
+                        : all;
+        this.isOfSystem = layout.recognises(entries);
+        var known = Presets.parameters(request.preset());
+        known.forEach(this::take);
+        if (found == 0 && !isOfSystem && !entries.isEmpty()) {
+            throw new ConfigException(
+                    request.named().place(),
+                    ("%s has none of the settings that matter to preset '%s': %s. Nor does it look"
+                         + " like a configuration file of that system; leave 'file' out to use the"
+                         + " defaults")
+                            .formatted(
+                                    request.named().text(),
+                                    request.preset(),
+                                    String.join(", ", known.keySet())));
+        }
+        noteDefaults(known);
+    }
 
-    private SettingsFile() {}
+    /// Reads a file in its own format. If that fails, it may be a plain list of settings, as in
+    /// `ttl = 30`, or an object that the MongoDB shell has printed.
+    ///
+    /// @throws ConfigException if it is not understood
+    static SettingsFile read(Request request) {
+        var layout = FileLayout.of(request.preset());
+        var format = ConfigFormat.of(request.file(), layout.format());
+        try {
+            return new SettingsFile(request, layout, format);
+        } catch (ConfigException e) {
+            boolean isScript = format == ConfigFormat.JSON && request.preset().equals("mongodb");
+            boolean isGuess =
+                    format == ConfigFormat.YAML && !ConfigFormat.isNamedBy(request.file());
+            return asPlainList(request, layout)
+                    .filter(plain ->
+                            isScript
+                                    || plain.found > 0
+                                            && (isGuess || plain.found == plain.entries.size()))
+                    .orElseThrow(() -> e);
+        }
+    }
 
-    static SequencedMap<String, String> read(String name, String text, Problems problems) {
-        var settings = new LinkedHashMap<String, String>();
-        if (name.toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)")) {
-            YamlReader.read(name, text, problems).ifPresent(root -> add("", root, settings));
-        } else if (PROPERTY.matcher(text).find()) {
-            PROPERTY.matcher(text)
-                    .results()
-                    .forEach(property -> settings.put(property.group(1), property.group(2)));
+    private static Optional<SettingsFile> asPlainList(Request request, FileLayout layout) {
+        try {
+            return Optional.of(new SettingsFile(request, layout, ConfigFormat.HCL));
+        } catch (ConfigException _) {
+            return Optional.empty();
+        }
+    }
+
+    Map<String, Amount> parameters() {
+        return parameters;
+    }
+
+    /// What was taken from where, what was not, and what is left at its default.
+    List<String> notes() {
+        return notes;
+    }
+
+    private void take(String name, Parameter parameter) {
+        var paths = layout.paths(name);
+        var candidates =
+                candidates(
+                        isOfSystem
+                                ? paths
+                                : Stream.concat(
+                                                paths.stream(),
+                                                layout.shortPaths(name, parameter).stream())
+                                        .toList());
+        found += candidates.isEmpty() ? 0 : 1;
+        if (request.overridden().contains(name)) {
+            candidates.stream()
+                    .limit(1)
+                    .forEach(entry ->
+                            notes.add(
+                                    "the scenario overrides "
+                                            + quoted(entry)
+                                            + " from "
+                                            + entry.where()));
+            return;
+        }
+        if (candidates.isEmpty()) {
+            refuseHidden(name, paths);
         } else {
-            addLines(text, settings);
+            take(name, parameter, candidates);
         }
-        return settings;
+        var similar = KeyPath.of(name);
+        entries.stream()
+                .filter(entry ->
+                        similar.is(entry.key())
+                                || similar.isNestedIn(entry.key())
+                                || isMisspelt(entry, paths))
+                .filter(entry -> candidates.stream().noneMatch(it -> it.key().equals(entry.key())))
+                .limit(MOST_IGNORED)
+                .forEach(entry -> notes.add("ignored " + quoted(entry) + " in " + entry.where()));
     }
 
-    private static void add(String path, Yaml node, Map<String, String> settings) {
-        switch (node) {
-            case Yaml.Scalar scalar -> settings.put(path, scalar.text());
-            case Yaml.Mapping mapping ->
-                    mapping.entries()
-                            .forEach(entry ->
-                                    add(
-                                            path.isEmpty()
-                                                    ? entry.name()
-                                                    : path + "." + entry.name(),
-                                            entry.value(),
-                                            settings));
-            case Yaml.Sequence _ -> {}
+    /// Whether the key of an entry has a path in it, with something else around that.
+    private static boolean isMisspelt(ConfigEntry entry, List<KeyPath> paths) {
+        return paths.stream().anyMatch(path -> path.mayBeNested() && path.occursIn(entry.key()));
+    }
+
+    private void take(String name, Parameter parameter, List<ConfigEntry> candidates) {
+        var first = candidates.getFirst();
+        var value = value(name, parameter, first);
+        for (var other : candidates) {
+            if (!value(name, parameter, other).equals(value)) {
+                throw new ConfigException(
+                        other.place(),
+                        "%s differs from %s in %s; %s"
+                                .formatted(
+                                        quoted(other), quoted(first), first.where(), remedy(name)));
+            }
+        }
+        value.ifPresent(amount -> {
+            parameters.put(name, amount);
+            boolean isPlain = !amount.isTime() || amount.text().equals(first.value().strip());
+            notes.add(
+                    "took %s%s from %s"
+                            .formatted(
+                                    quoted(first),
+                                    isPlain ? "" : " (" + amount.text() + ")",
+                                    first.where()));
+        });
+    }
+
+    /// The entries of the first path that the file has: the last one of each key and scope.
+    private List<ConfigEntry> candidates(List<KeyPath> paths) {
+        for (var path : paths) {
+            var matches = last(path::is);
+            if (matches.isEmpty() && path.mayBeNested()) {
+                matches = last(path::isNestedIn);
+            }
+            if (!matches.isEmpty()) {
+                return matches;
+            }
+        }
+        return List.of();
+    }
+
+    private List<ConfigEntry> last(Predicate<String> isKey) {
+        var last = new LinkedHashMap<List<Object>, ConfigEntry>();
+        entries.stream()
+                .filter(entry -> !entry.value().isBlank() && isKey.test(entry.key()))
+                .forEach(entry -> last.put(List.of(KeyPath.of(entry.key()), entry.scope()), entry));
+        return List.copyOf(last.values());
+    }
+
+    private Optional<Amount> value(String name, Parameter parameter, ConfigEntry entry) {
+        try {
+            return FileValues.read(parameter, entry, entries);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(
+                    entry.place(),
+                    "'%s': %s. Correct it, or %s"
+                            .formatted(entry.key(), e.getMessage(), remedy(name)),
+                    e);
         }
     }
 
-    private static void addLines(String text, Map<String, String> settings) {
-        var blocks = new ArrayDeque<String>();
-        for (var line : text.replace("{", "{\n").replace("}", "\n}\n").lines().toList()) {
-            var found = LINE.matcher(line);
-            if (line.isBlank() || line.strip().matches("[#;/].*")) {
-                continue;
-            }
-            var sentinel = OF_SENTINEL.matcher(line);
-            if (sentinel.matches()) {
-                settings.put(sentinel.group(1), sentinel.group(2));
-                continue;
-            }
-            if (line.strip().startsWith("}")) {
-                blocks.pollLast();
-            } else if (found.matches() && found.group(3).isEmpty()) {
-                blocks.addLast(found.group(1));
-                settings.put(String.join(".", blocks), found.group(2));
-                blocks.removeLast();
-            } else if (found.matches()) {
-                blocks.addLast(found.group(1));
+    /// Refuses a file that may set a parameter in a way that is not understood: inside a text, or
+    /// in a block that comes from elsewhere.
+    private void refuseHidden(String name, List<KeyPath> paths) {
+        for (var entry : entries) {
+            for (var path : paths) {
+                if (path.mayBeNested() && path.occursIn(entry.value())
+                        || !path.mayBeNested()
+                                && entry.value().contains("${")
+                                && path.isBelow(entry.key())) {
+                    throw new ConfigException(
+                            entry.place(),
+                            "the value of '%s' may set %s in a form that is not understood; %s"
+                                    .formatted(entry.key(), name, remedy(name)));
+                }
             }
         }
+    }
+
+    private static String remedy(String name) {
+        return "set '" + name + "' in the scenario, beside 'file'";
+    }
+
+    private void noteDefaults(Map<String, Parameter> known) {
+        var defaults =
+                known.keySet().stream()
+                        .filter(name ->
+                                !parameters.containsKey(name)
+                                        && !request.overridden().contains(name))
+                        .map(name -> name + " = " + known.get(name).is())
+                        .collect(Collectors.joining(", "));
+        if (!defaults.isEmpty()) {
+            notes.add(
+                    "%s leaves %s at the default: %s"
+                            .formatted(
+                                    request.file().name(),
+                                    found == 0 ? "everything" : "the rest",
+                                    defaults));
+        }
+    }
+
+    private static String quoted(ConfigEntry entry) {
+        return entry.value().isBlank()
+                ? entry.key() + " without a value"
+                : entry.key() + " = " + entry.value().strip();
     }
 }

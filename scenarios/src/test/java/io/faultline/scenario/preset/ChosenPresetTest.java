@@ -55,6 +55,9 @@ class ChosenPresetTest {
                     { kind: etcd, election-timeout: 2500 }              | timeout: 2500ms..5s
                     { kind: etcd, heartbeat-interval: 300, election-timeout: 1700 } | timeout: 1500ms..3300ms
                     { kind: hdfs, dfs.namenode.avoid.write.stale.datanode: true } | check: 30s
+                    { kind: zookeeper-sessions, minSessionTimeout: 24000 } | heartbeat: 8s, timeout: 24s
+                    { kind: zookeeper-sessions, maxSessionTimeout: 6000 } | heartbeat: 2s, timeout: 6s
+                    { kind: zookeeper-sessions, tickTime: 6000 }        | heartbeat: 4s, timeout: 12s
                     { kind: hdfs }                                      | check: 5m
                     """)
     void whatFollowsFromOneNumberThereFollowsHere(String preset, String settings)
@@ -97,6 +100,7 @@ class ChosenPresetTest {
                     { ttl: 20s }                           | 4:21: 'preset' has no 'kind'
                     { kind: patroni, file: patroni.yml }   | 4:44: no such file
                     { kind: patroni, file: s.yaml }        | 4:44: s.yaml has none of the settings that matter to preset 'patroni': ttl, loop_wait, retry_timeout
+                    { kind: redis-sentinel, master: a }    | 4:53: 'master' chooses a master of a sentinel.conf
                     { kind: kafka-brokers, sessionTimeout: 1s } | 4:29: heartbeat-timeout: heartbeat < suspect <= failure must hold
                     """)
     void whatIsWrongIsSaidWhereItStands(String preset, String message) {

@@ -127,6 +127,7 @@ class PresetsTest {
                     """
                     { kind: zookeeper-sessions, sessionTimeout: 90000 } | sessionTimeout 90s counts as 40s: at least 2 * tickTime at most 20 * tickTime
                     { kind: zookeeper-sessions, sessionTimeout: 1000 }  | sessionTimeout 1s counts as 4s: at least 2 * tickTime at most 20 * tickTime
+                    { kind: zookeeper-sessions, minSessionTimeout: 24000 } | sessionTimeout 10s counts as 24s: at least minSessionTimeout at most 20 * tickTime
                     { kind: zookeeper-sessions, sessionTimeout: 40000 } | -
                     { kind: patroni, ttl: 10 }                          | ttl 10s counts as 20s: at least 20s
                     { kind: redis-cluster, cluster-node-timeout: 9000 } | -

@@ -1,0 +1,65 @@
+package io.faultline.scenario.preset;
+
+import io.faultline.model.Setting;
+import io.faultline.scenario.preset.config.ConfigEntry;
+import io.faultline.scenario.preset.config.ConfigFormat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Where the parameters of a preset are in the files of its system.
+public record FileLayout(
+        @Setting("the format of its main configuration file") ConfigFormat format,
+        @Setting("how keys begin that show a file to be one of this system") List<String> typical,
+        @Setting("prefixes that turn the name of a parameter into an environment variable")
+                List<String> variables,
+        @Setting(
+                        "the whole key paths of each parameter, those that take precedence first;"
+                                + " *.NAME if left out")
+                Map<String, List<String>> keys) {
+
+    /// Read only when a scenario names a file.
+    static FileLayout of(String preset) {
+        return Presets.bound(
+                FileLayout.class,
+                Presets.read("/settings-files.yaml").get(preset).orElseThrow(),
+                preset);
+    }
+
+    /// Whether these are the settings of a file of this system.
+    boolean recognises(List<ConfigEntry> entries) {
+        return entries.stream()
+                .map(ConfigEntry::key)
+                .anyMatch(key ->
+                        typical.stream()
+                                        .anyMatch(start ->
+                                                key.regionMatches(
+                                                        true, 0, start, 0, start.length()))
+                                || variables.stream()
+                                        .anyMatch(prefix -> ("." + key).contains("." + prefix)));
+    }
+
+    /// The key paths of a parameter, those that take precedence first.
+    List<KeyPath> paths(String parameter) {
+        return Stream.concat(
+                        keys.getOrDefault(parameter, List.of("*." + parameter)).stream(),
+                        variables.stream().map(prefix -> "*." + prefix + parameter))
+                .map(KeyPath::of)
+                .toList();
+    }
+
+    /// What a parameter is called in an excerpt: the ends of its paths, and its names in scenarios.
+    List<KeyPath> shortPaths(String name, Parameter parameter) {
+        var names = new ArrayList<String>();
+        for (var key : keys.getOrDefault(name, List.of())) {
+            for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
+                names.add(key.substring(dot + 1));
+            }
+        }
+        names.add(name);
+        names.addAll(parameter.or());
+        return names.stream().map(KeyPath::of).toList();
+    }
+}

@@ -1,0 +1,61 @@
+package io.faultline.scenario.preset;
+
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.preset.config.ConfigEntry;
+import io.faultline.scenario.preset.config.ConfigException;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// A Sentinel may monitor several masters, each with settings of its own. A scenario models one.
+final class SentinelMasters {
+    static final String PRESET = "redis-sentinel";
+
+    private static final Set<String> KEYS =
+            Set.of("sentinel.monitor", "sentinel.down-after-milliseconds");
+
+    private SentinelMasters() {}
+
+    /// The entries of a file without those of other masters.
+    ///
+    /// @param master the one that the scenario names; needed if their settings differ
+    /// @param named where the scenario names the file
+    static List<ConfigEntry> choose(
+            List<ConfigEntry> entries, Optional<Scalar> master, Place named) {
+        var masters = new LinkedHashMap<String, Map<String, String>>();
+        entries.stream()
+                .filter(SentinelMasters::isOfMaster)
+                .forEach(entry ->
+                        masters.computeIfAbsent(entry.scope(), _ -> new TreeMap<>())
+                                .put(entry.key(), entry.value()));
+        if (master.isPresent() && !masters.containsKey(master.get().text())) {
+            var name = master.get().text();
+            throw new ConfigException(
+                    master.get().place(),
+                    "the file has no master '%s'%s"
+                            .formatted(name, Names.known(name, masters.keySet())));
+        } else if (master.isEmpty() && masters.values().stream().distinct().count() > 1) {
+            throw new ConfigException(
+                    named,
+                    "the file has masters with different settings: %s; choose one beside 'file', as in 'master: %s'"
+                            .formatted(
+                                    String.join(", ", masters.keySet()),
+                                    masters.firstEntry().getKey()));
+        }
+        var chosen =
+                master.map(Scalar::text).or(() -> masters.keySet().stream().findFirst()).orElse("");
+        return entries.stream()
+                .filter(entry -> !isOfMaster(entry) || entry.scope().equals(chosen))
+                .toList();
+    }
+
+    private static boolean isOfMaster(ConfigEntry entry) {
+        return KEYS.contains(entry.key()) && !entry.value().isEmpty();
+    }
+}

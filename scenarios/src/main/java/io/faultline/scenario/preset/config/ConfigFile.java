@@ -1,0 +1,156 @@
+package io.faultline.scenario.preset.config;
+
+import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.regex.PatternSyntaxException;
+
+/// The text of a configuration file, and access to the files that it includes.
+public final class ConfigFile {
+
+    /// How deeply values may be nested.
+    private static final int DEEPEST = 100;
+
+    private static final int DEEPEST_INCLUDE = 20;
+    private static final int MOST_INCLUDES = 1000;
+
+    private final Path path;
+    private final String text;
+    private final List<String> lines;
+    private final Consumer<String> notes;
+    private final int depth;
+    private final AtomicInteger includes;
+
+    /// @param notes takes what the user should know about how the file was read
+    public ConfigFile(Path path, String text, Consumer<String> notes) {
+        this(path, text, notes, 0, new AtomicInteger());
+    }
+
+    private ConfigFile(
+            Path path, String text, Consumer<String> notes, int depth, AtomicInteger includes) {
+        this.path = path;
+        this.text = text.replace("\r\n", "\n").replace('\r', '\n');
+        this.lines = this.text.lines().toList();
+        this.notes = notes;
+        this.depth = depth;
+        this.includes = includes;
+    }
+
+    public String name() {
+        return path.toString();
+    }
+
+    /// The text, with `\n` for every line break.
+    String text() {
+        return text;
+    }
+
+    List<String> lines() {
+        return lines;
+    }
+
+    /// What follows the last dot of its name, in lower case.
+    String extension() {
+        var name = String.valueOf(path.getFileName());
+        return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    /// Where the text of a line begins.
+    Place place(int line) {
+        var source = source(line);
+        return place(line, source.length() - source.stripLeading().length() + 1);
+    }
+
+    Place place(int line, int column) {
+        return new Place(name(), Math.max(line, 0), Math.max(column, 1), source(line), "");
+    }
+
+    private String source(int line) {
+        return line >= 1 && line <= lines.size() ? lines.get(line - 1) : "";
+    }
+
+    /// Reports something that the file refers to and that is not read.
+    void skip(Place place, String what) {
+        notes.accept(
+                "did not read %s, named in %s"
+                        .formatted(
+                                what,
+                                place.line() == 0
+                                        ? place.file()
+                                        : place.file() + ":" + place.line()));
+    }
+
+    /// Refuses values that are nested too deeply to be configuration.
+    static void checkDepth(int depth, Place place) {
+        if (depth > DEEPEST) {
+            throw new ConfigException(place, "nested more than " + DEEPEST + " levels deep");
+        }
+    }
+
+    boolean canInclude(String name, Place named) {
+        return Files.isRegularFile(resolve(name, named));
+    }
+
+    /// A file that this one includes. Relative names start from the directory of this one.
+    ConfigFile include(String name, Place named) {
+        return include(resolve(name, named), named);
+    }
+
+    /// The files that match a name with wildcards in its last part, in alphabetical order.
+    List<ConfigFile> includeAll(String pattern, Place named) {
+        int slash = pattern.lastIndexOf('/') + 1;
+        if (pattern.substring(slash).chars().noneMatch(c -> "*?[".indexOf(c) >= 0)) {
+            return List.of(include(pattern, named));
+        }
+        var directory = resolve(pattern.substring(0, slash), named);
+        var found = new ArrayList<Path>();
+        try (var matches = Files.newDirectoryStream(directory, pattern.substring(slash))) {
+            matches.forEach(found::add);
+        } catch (IOException | PatternSyntaxException _) {
+            found.clear();
+        }
+        if (found.isEmpty()) {
+            skip(named, pattern + " (no file matches)");
+        }
+        return found.stream().sorted().map(file -> include(file, named)).toList();
+    }
+
+    private Path resolve(String name, Place named) {
+        try {
+            return path.resolveSibling(name);
+        } catch (InvalidPathException e) {
+            throw new ConfigException(named, "'" + name + "' is not the name of a file", e);
+        }
+    }
+
+    private ConfigFile include(Path file, Place named) {
+        if (depth >= DEEPEST_INCLUDE || includes.incrementAndGet() > MOST_INCLUDES) {
+            throw new ConfigException(
+                    named,
+                    "cannot include %s: includes form a cycle, are more than %s deep, or number more than %s"
+                            .formatted(file.normalize(), DEEPEST_INCLUDE, MOST_INCLUDES));
+        }
+        var problems = new Problems();
+        var included =
+                new Inputs(Optional.of(Path.of("")), problems, notes)
+                        .text(named, file.toString())
+                        .orElseThrow(() ->
+                                new ConfigException(
+                                        named,
+                                        problems.sorted().getFirst().message()
+                                                + "; put the included file there, or change this"
+                                                + " line"));
+        return new ConfigFile(file, included, notes, depth + 1, includes);
+    }
+}

@@ -1,0 +1,39 @@
+package io.faultline.scenario.preset.config;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The format of `rabbitmq.conf`: `key = value` or `include FILES` on each line, and `#` before a
+/// comment.
+final class CuttlefishConfig {
+    private CuttlefishConfig() {}
+
+    static List<ConfigEntry> read(ConfigFile file) {
+        var entries = new ArrayList<ConfigEntry>();
+        for (int line = 1; line <= file.lines().size(); line++) {
+            var in = new Cursor(file, file.lines().get(line - 1) + "\n", line);
+            in.skipBlanks();
+            if (in.isAtLineEnd() || in.isAt("#")) {
+                continue;
+            }
+            var place = in.place();
+            var key = in.takeWhile(c -> c != '=' && !Character.isWhitespace(c));
+            in.skipBlanks();
+            if (key.equals("include") && !in.isAt("=")) {
+                file.includeAll(value(in), place)
+                        .forEach(included -> entries.addAll(read(included)));
+            } else {
+                in.expect("=");
+                entries.add(new ConfigEntry(key, value(in), place));
+            }
+        }
+        return entries;
+    }
+
+    private static String value(Cursor in) {
+        in.skipBlanks();
+        return in.isAt("'") && in.occursLater('\'')
+                ? in.quoted()
+                : in.takeWhile(c -> c != '#').strip();
+    }
+}

@@ -1,0 +1,108 @@
+package io.faultline.scenario.preset.config;
+
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Scalar;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The Erlang term of an `advanced.config`: `[{kernel, [{net_ticktime, 120}]}].` has the key
+/// `kernel.net_ticktime`.
+final class ErlangConfig {
+    private final Cursor in;
+
+    private ErlangConfig(ConfigFile file) {
+        in = new Cursor(file);
+    }
+
+    static List<ConfigEntry> read(ConfigFile file) {
+        var reader = new ErlangConfig(file);
+        var entries = new ArrayList<ConfigEntry>();
+        reader.skipSpace();
+        if (!reader.in.isAtEnd()) {
+            add("", reader.term(0), entries);
+            reader.in.expect(".");
+            reader.skipSpace();
+        }
+        if (!reader.in.isAtEnd()) {
+            throw reader.in.expected("the end of the file");
+        }
+        return entries;
+    }
+
+    private static void add(String path, Yaml term, List<ConfigEntry> entries) {
+        switch (term) {
+            case Scalar scalar -> entries.add(new ConfigEntry(path, scalar.text(), scalar.place()));
+            case Yaml.Sequence(_, var items) -> items.forEach(item -> add(path, item, entries));
+            case Yaml.Mapping(_, var pairs) ->
+                    pairs.forEach(pair ->
+                            add(ConfigEntry.path(path, pair.name()), pair.value(), entries));
+        }
+    }
+
+    /// Reads a term and the space after it. A pair that begins with an atom is a mapping; all other
+    /// tuples, lists, maps and binaries are sequences.
+    private Yaml term(int depth) {
+        var place = in.place();
+        ConfigFile.checkDepth(depth, place);
+        Yaml term;
+        if (in.take("{")) {
+            var items = terms("}", depth);
+            term =
+                    items.size() == 2 && items.getFirst() instanceof Scalar key
+                            ? new Yaml.Mapping(place, List.of(new Yaml.Entry(key, items.getLast())))
+                            : new Yaml.Sequence(place, items);
+        } else if (in.take("[")) {
+            term = new Yaml.Sequence(place, terms("]", depth));
+        } else if (in.take("#{")) {
+            term = new Yaml.Sequence(place, terms("}", depth));
+        } else if (in.take("<<")) {
+            term = new Yaml.Sequence(place, terms(">>", depth));
+        } else {
+            term = new Scalar(place, atom(), Yaml.Type.TEXT);
+        }
+        skipSpace();
+        return term;
+    }
+
+    private List<Yaml> terms(String closing, int depth) {
+        var terms = new ArrayList<Yaml>();
+        skipSpace();
+        if (!in.take(closing)) {
+            do {
+                skipSpace();
+                terms.add(term(depth + 1));
+            } while (in.take(",") || in.take("=>") || in.take("|") || in.take("/") || in.take(":"));
+            in.expect(closing);
+        }
+        return terms;
+    }
+
+    /// An atom, a number, a character, or strings that follow each other.
+    private String atom() {
+        if (in.isAtAny("\"'")) {
+            var text = new StringBuilder();
+            do {
+                text.append(in.quoted());
+                skipSpace();
+            } while (in.isAt("\""));
+            return text.toString();
+        } else if (in.take("$")) {
+            in.take("\\");
+            return "$" + in.next();
+        }
+        var word = in.takeWhile(c -> Character.isLetterOrDigit(c) || "_@#.+-".indexOf(c) >= 0);
+        if (word.isEmpty()) {
+            throw in.expected("an Erlang term");
+        }
+        return Character.isDigit(word.charAt(0)) ? word.replace("_", "") : word;
+    }
+
+    private void skipSpace() {
+        for (in.takeWhile(Character::isWhitespace);
+                in.isAt("%");
+                in.takeWhile(Character::isWhitespace)) {
+            in.restOfLine();
+        }
+    }
+}

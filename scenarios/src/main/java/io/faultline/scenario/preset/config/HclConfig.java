@@ -1,0 +1,147 @@
+package io.faultline.scenario.preset.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// HCL as Consul reads it: attributes, labelled blocks, lists, heredocs and three kinds of comment.
+/// With `:` for `=` and calls as values, the same grammar covers the objects that the MongoDB shell
+/// prints, and with no separator at all, a plain `name value` on each line.
+final class HclConfig {
+    private static final String DELIMITERS = "{}[](),;\"'#";
+    private static final Set<String> NUMBER_TYPES =
+            Set.of("Long", "NumberLong", "NumberInt", "Int32");
+
+    private final Cursor in;
+    private final List<ConfigEntry> entries = new ArrayList<>();
+    private int depth;
+
+    private HclConfig(ConfigFile file) {
+        in = new Cursor(file);
+    }
+
+    static List<ConfigEntry> read(ConfigFile file) {
+        var reader = new HclConfig(file);
+        for (reader.skipSeparators(); !reader.in.isAtEnd(); reader.skipSeparators()) {
+            if (reader.in.isAt("{")) {
+                reader.value("");
+            } else {
+                reader.item("");
+            }
+        }
+        return reader.entries;
+    }
+
+    private void item(String parent) {
+        var place = in.place();
+        var names = new ArrayList<String>();
+        if (in.isAtAny("*+/%")) {
+            throw new ConfigException(place, "expressions are not evaluated; write the result");
+        }
+        do {
+            names.add(in.isAtAny("\"'") ? in.quoted() : word("=:", "a name"));
+            if (in.take("[")) { // an index, as in cfg.members[0].priority
+                in.takeWhile(c -> c != ']' && c != '\n');
+                in.expect("]");
+            }
+            skipSpace();
+        } while (!in.isAtLineEnd() && !in.isAtAny("=:{}(,;"));
+        var path = ConfigEntry.path(parent, String.join(".", names));
+        if (in.take("=") || in.take(":") || in.isAt("{")) {
+            skipSpace();
+            value(path);
+        } else if (in.take("(")) {
+            values(path, ")");
+        } else if (names.size() == 2) {
+            entries.add(
+                    new ConfigEntry(
+                            ConfigEntry.path(parent, names.getFirst()), names.getLast(), place));
+        } else {
+            throw new ConfigException(place, "expected 'name = value' or a block");
+        }
+    }
+
+    private void value(String path) {
+        var place = in.place();
+        ConfigFile.checkDepth(++depth, place);
+        if (in.take("{")) {
+            for (skipSeparators(); !closes("}"); skipSeparators()) {
+                item(path);
+            }
+        } else if (in.take("[")) {
+            values(path, "]");
+        } else if (in.take("<<")) {
+            entries.add(new ConfigEntry(path, heredoc(), place));
+        } else if (in.isAtAny("\"'")) {
+            entries.add(new ConfigEntry(path, in.quoted(), place));
+        } else {
+            var word = word("", "a value");
+            boolean isCall = in.take("(");
+            if (isCall) {
+                values(path, ")");
+            }
+            if (!isCall || !NUMBER_TYPES.contains(word)) {
+                entries.add(new ConfigEntry(path, isCall ? word + "(...)" : word, place));
+            }
+        }
+        depth--;
+    }
+
+    private void values(String path, String closing) {
+        for (skipSeparators(); !closes(closing); skipSeparators()) {
+            value(path);
+        }
+    }
+
+    private boolean closes(String closing) {
+        if (in.isAtEnd()) {
+            throw in.expected("'" + closing + "'");
+        }
+        return in.take(closing);
+    }
+
+    private String heredoc() {
+        in.take("-");
+        var marker = in.restOfLine().strip();
+        var text = new StringBuilder();
+        while (in.take("\n")) {
+            var line = in.restOfLine();
+            if (line.strip().equals(marker)) {
+                return text.toString();
+            }
+            text.append(line).append('\n');
+        }
+        throw in.expected("'" + marker + "'");
+    }
+
+    private String word(String alsoEndsAt, String what) {
+        var word =
+                in.takeWhile(c ->
+                        !Character.isWhitespace(c)
+                                && !in.isAtAny(DELIMITERS)
+                                && !in.isAtAny(alsoEndsAt)
+                                && !in.isAt("//")
+                                && !in.isAt("/*"));
+        if (word.isEmpty()) {
+            throw in.expected(what);
+        }
+        return word;
+    }
+
+    private void skipSeparators() {
+        do {
+            skipSpace();
+        } while (in.take("\n") || in.take(",") || in.take(";"));
+    }
+
+    /// Skips blanks and comments, up to the end of the line.
+    private void skipSpace() {
+        for (in.skipBlanks(); in.take("/*"); in.skipBlanks()) {
+            in.takeWhile(_ -> !in.isAt("*/"));
+            in.expect("*/");
+        }
+        if (in.isAt("#") || in.isAt("//")) {
+            in.restOfLine();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.faultline.scenario.preset.config;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// INI as Ceph reads it. `#` and `;` begin a comment anywhere, a backslash escapes a character or
+/// continues the line, and blanks in a name count as underscores.
+final class IniConfig {
+    private IniConfig() {}
+
+    static List<ConfigEntry> read(ConfigFile file) {
+        var in = new Cursor(file);
+        var entries = new ArrayList<ConfigEntry>();
+        var section = "";
+        while (!in.isAtEnd()) {
+            in.skipBlanks();
+            var place = in.place();
+            if (in.take("[")) {
+                section = text(in, "]");
+                in.expect("]");
+            } else if (!in.isAtLineEnd() && !in.isAtAny("#;")) {
+                var key = String.join("_", text(in, "=").split("\\s+"));
+                in.expect("=");
+                in.skipBlanks();
+                var value = in.isAtAny("\"'") ? in.quoted() : text(in, "");
+                entries.add(new ConfigEntry(ConfigEntry.path(section, key), value, place));
+            }
+            in.skipBlanks();
+            if (!in.isAtLineEnd() && !in.isAtAny("#;")) {
+                throw in.expected("the end of the line");
+            }
+            in.restOfLine();
+            in.take("\n");
+        }
+        return entries;
+    }
+
+    private static String text(Cursor in, String endsAt) {
+        var text = new StringBuilder();
+        while (!in.isAtLineEnd() && !in.isAtAny("#;") && !in.isAtAny(endsAt)) {
+            if (!in.take("\\\n")) {
+                in.take("\\");
+                text.append(in.next());
+            }
+        }
+        return text.toString().strip();
+    }
+}

@@ -1,0 +1,52 @@
+package io.faultline.scenario.preset.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// The directives of Redis and Sentinel: a name in any case, then arguments that may be quoted.
+/// `sentinel OPTION MASTER ... VALUE` becomes `sentinel.OPTION`, with the master as its scope.
+final class RedisConfig {
+    private static final int SENTINEL_WORDS = 4;
+
+    private RedisConfig() {}
+
+    static List<ConfigEntry> read(ConfigFile file) {
+        var entries = new ArrayList<ConfigEntry>();
+        for (int line = 1; line <= file.lines().size(); line++) {
+            var words = words(new Cursor(file, file.lines().get(line - 1), line));
+            if (words.isEmpty()) {
+                continue;
+            }
+            var place = file.place(line);
+            var name = words.getFirst().toLowerCase(Locale.ROOT);
+            var value = String.join(" ", words.subList(1, words.size()));
+            if (name.equals("include")) {
+                file.includeAll(value, place).forEach(included -> entries.addAll(read(included)));
+            } else if (name.equals("sentinel") && words.size() > 1) {
+                var option = name + "." + words.get(1).toLowerCase(Locale.ROOT);
+                boolean isOfMaster = words.size() >= SENTINEL_WORDS;
+                entries.add(
+                        new ConfigEntry(
+                                option,
+                                isOfMaster ? words.getLast() : "",
+                                isOfMaster ? words.get(2) : "",
+                                place));
+            } else {
+                entries.add(new ConfigEntry(name, value, place));
+            }
+        }
+        return entries;
+    }
+
+    private static List<String> words(Cursor in) {
+        var words = new ArrayList<String>();
+        for (in.skipBlanks(); !in.isAtEnd() && !in.isAt("#"); in.skipBlanks()) {
+            words.add(
+                    in.isAtAny("\"'")
+                            ? in.quoted()
+                            : in.takeWhile(c -> !Character.isWhitespace(c)));
+        }
+        return words;
+    }
+}

@@ -1,0 +1,152 @@
+package io.faultline.scenario.preset.config;
+
+import io.faultline.scenario.format.Place;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Variables and command-line options, in environment files, JVM option files, scripts and systemd
+/// units. The text is split into words as by a POSIX shell, and nothing is executed.
+///
+/// Settings are `NAME=value`, `-Dname=value`, `--name=value`, `--name value` and Erlang's `-kernel
+/// name value`, also inside the value of another, as in `JVM_OPTS="-Xmx4g -Dname=value"`.
+final class ShellConfig {
+    private static final int DEEPEST = 4;
+    private static final String SEPARATORS = ";&|()";
+
+    /// A word without its quotes.
+    record Word(String text, Place place) {}
+
+    private final ConfigFile file;
+    private final String parent;
+    private final String scope;
+    private final List<ConfigEntry> entries = new ArrayList<>();
+
+    private ShellConfig(ConfigFile file, String parent, String scope) {
+        this.file = file;
+        this.parent = parent;
+        this.scope = scope;
+    }
+
+    static List<ConfigEntry> read(ConfigFile file) {
+        var words = words(new Cursor(file));
+        for (int i = 0; i < words.size(); i++) {
+            var word = words.get(i);
+            boolean isFirst = i == 0 || words.get(i - 1).place().line() < word.place().line();
+            if (isFirst && List.of("source", ".").contains(word.text())) {
+                file.skip(word.place(), text(words, i + 1));
+            } else if (word.text().startsWith("EnvironmentFile=")) {
+                file.skip(word.place(), word.text().substring(word.text().indexOf('=') + 1));
+            }
+        }
+        return inArguments(file, "", "", words);
+    }
+
+    /// The settings in the value of another one, if that is a command line.
+    static List<ConfigEntry> inValue(ConfigFile file, ConfigEntry entry) {
+        var words = words(new Cursor(file, entry.value(), entry.place().line()));
+        return inArguments(file, entry.key(), entry.scope(), words);
+    }
+
+    /// The settings in a list of arguments or variables.
+    static List<ConfigEntry> inArguments(
+            ConfigFile file, String parent, String scope, List<Word> words) {
+        var reader = new ShellConfig(file, parent, scope);
+        reader.scan(words, 0);
+        return reader.entries;
+    }
+
+    private void scan(List<Word> words, int depth) {
+        for (int i = 0; i < words.size(); i++) {
+            var word = words.get(i);
+            var text = word.text();
+            var next = text(words, i + 1);
+            int equals = text.indexOf('=');
+            if (equals > 0 && isName(text.substring(0, equals))) {
+                add(text.substring(0, equals), text.substring(equals + 1), word);
+                rescan(text.substring(equals + 1), word, depth);
+            } else if (!isName(text)) {
+                rescan(text, word, depth);
+            } else if (next.equals("=")) {
+                add(text, text(words, i + 2), word);
+            } else if (text.equals("-kernel") || text.equals("ENV") && isName(next)) {
+                add(text.equals("ENV") ? next : "kernel." + next, text(words, i + 2), word);
+            } else if (text.startsWith("-")) {
+                add(text, next.startsWith("-") ? "" : next, word);
+            }
+        }
+    }
+
+    private void rescan(String text, Word word, int depth) {
+        if (depth < DEEPEST) {
+            var words = words(new Cursor(file, text, word.place().line()));
+            scan(words, depth + 1);
+        }
+    }
+
+    private void add(String name, String value, Word word) {
+        int prefix =
+                name.startsWith("--") || name.startsWith("-D") || name.startsWith("-E")
+                        ? 2
+                        : name.startsWith("-") ? 1 : 0;
+        entries.add(
+                new ConfigEntry(
+                        ConfigEntry.path(parent, name.substring(prefix)),
+                        value,
+                        scope,
+                        file.place(word.place().line())));
+    }
+
+    private static String text(List<Word> words, int index) {
+        return index < words.size() ? words.get(index).text() : "";
+    }
+
+    private static boolean isName(String text) {
+        return !text.isEmpty()
+                && text.chars()
+                        .allMatch(c -> Character.isLetterOrDigit(c) || "_-.".indexOf(c) >= 0);
+    }
+
+    private static List<Word> words(Cursor in) {
+        var words = new ArrayList<Word>();
+        boolean isLineStart = true;
+        while (!in.isAtEnd()) {
+            if (in.isAt("#") || isLineStart && in.isAt(";") && !in.isAt(";;")) {
+                in.restOfLine();
+            } else if (Character.isWhitespace(in.peek()) || in.isAtAny(SEPARATORS)) {
+                char skipped = in.next();
+                isLineStart = skipped == '\n' || isLineStart && Character.isWhitespace(skipped);
+            } else if (!in.take("\\\n")) {
+                var place = in.place();
+                words.add(new Word(word(in), place));
+                isLineStart = false;
+            }
+        }
+        return words;
+    }
+
+    /// A quote that is never closed counts as a character, as it does in Docker's environment
+    /// files.
+    private static String word(Cursor in) {
+        var word = new StringBuilder();
+        while (!in.isAtEnd() && !Character.isWhitespace(in.peek()) && !in.isAtAny(SEPARATORS)) {
+            if (in.isAtAny("\"'") && in.occursLater(in.peek())) {
+                appendQuoted(in, word);
+            } else if (!in.take("\\\n")) {
+                char c = in.next();
+                word.append(c == '\\' && !in.isAtEnd() ? in.next() : c);
+            }
+        }
+        return word.toString();
+    }
+
+    /// Line breaks stay, so that words inside keep their line numbers.
+    private static void appendQuoted(Cursor in, StringBuilder word) {
+        char quote = in.next();
+        while (!in.isAtEnd() && in.peek() != quote) {
+            char c = in.next();
+            word.append(c == '\\' && quote == '"' && in.isAtAny("\"\\\n") ? in.next() : c);
+        }
+        in.take(String.valueOf(quote));
+    }
+}

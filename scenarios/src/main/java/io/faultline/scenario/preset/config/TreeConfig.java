@@ -1,0 +1,85 @@
+package io.faultline.scenario.preset.config;
+
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Flattens a document of YAML or JSON. Manifests and Compose files hold settings as command lines,
+/// environments and lists of names and values, so those are read too.
+final class TreeConfig {
+    private final ConfigFile file;
+    private final List<ConfigEntry> entries = new ArrayList<>();
+
+    private TreeConfig(ConfigFile file) {
+        this.file = file;
+    }
+
+    static List<ConfigEntry> entries(ConfigFile file, Yaml document, String scope) {
+        var tree = new TreeConfig(file);
+        tree.add("", scope, document);
+        return tree.entries;
+    }
+
+    private void add(String path, String scope, Yaml node) {
+        switch (node) {
+            case Scalar(var place, var text, var type) -> {
+                entries.add(
+                        new ConfigEntry(path, type == Yaml.Type.NULL ? "" : text, scope, place));
+                entries.addAll(ShellConfig.inValue(file, entries.getLast()));
+            }
+            case Mapping(_, var children) ->
+                    children.forEach(child ->
+                            // MongoDB's extended JSON wraps a number in an object.
+                            add(
+                                    child.name().startsWith("$number")
+                                            ? path
+                                            : ConfigEntry.path(path, child.name()),
+                                    scope,
+                                    child.value()));
+            case Sequence(_, var items) -> addItems(path, scope, items);
+        }
+    }
+
+    private void addItems(String path, String scope, List<Yaml> items) {
+        var words = new ArrayList<ShellConfig.Word>();
+        for (int i = 0; i < items.size(); i++) {
+            if (items.get(i) instanceof Scalar(var place, var text, _)) {
+                entries.add(new ConfigEntry(path, text, scope + "/" + i, place));
+                words.add(new ShellConfig.Word(text, place));
+            } else {
+                addItem(path, scope + "/" + i, items.get(i));
+            }
+        }
+        entries.addAll(ShellConfig.inArguments(file, path, scope, words));
+    }
+
+    /// An item with a `name` and a `value` is one setting. One with a `key`, such as a toleration
+    /// of Kubernetes, has that in its path.
+    private void addItem(String path, String scope, Yaml item) {
+        var name = text(item, "name");
+        var value = item instanceof Mapping mapping ? mapping.get("value") : Optional.<Yaml>empty();
+        if (name.isPresent() && value.isPresent()) {
+            add(ConfigEntry.path(path, name.get()), scope, value.get());
+        } else {
+            add(
+                    text(item, "key")
+                            .or(() -> name)
+                            .map(key -> ConfigEntry.path(path, key))
+                            .orElse(path),
+                    scope,
+                    item);
+        }
+    }
+
+    private static Optional<String> text(Yaml item, String key) {
+        return item instanceof Mapping mapping
+                        && mapping.get(key).orElse(null) instanceof Scalar scalar
+                ? Optional.of(scalar.text())
+                : Optional.empty();
+    }
+}
