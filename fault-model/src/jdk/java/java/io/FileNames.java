@@ -10,6 +10,7 @@ import sun.nio.fs.FolderWatch;
 import java.nio.file.Files;
 import java.nio.file.WatchService;
 import java.util.Arrays;
+import java.util.Objects;
 
 /// Has programs find their own files by the names that they give to `java.io`.
 public final class FileNames {
@@ -43,7 +44,22 @@ public final class FileNames {
     public static boolean createFileExclusively0(UnixFileSystem system, String path)
             throws IOException {
         var folder = folder();
-        return system.createFileExclusively0(folder == null ? path : folder.real(path));
+        if (folder == null) {
+            return system.createFileExclusively0(path);
+        }
+        var entry = folder.entry(path);
+        if (folder.isOwn(entry)) {
+            return system.createFileExclusively0(entry);
+        }
+        if (new File(path).exists()) {
+            return false;
+        }
+        throw new IOException(Errno.text(Errno.EACCES));
+    }
+
+    /// The real directory entry, for calls that do not follow a symbolic link at the end.
+    private static File entry(File file) {
+        return new File(folder().entry(file.getPath()));
     }
 
     /// Whether a program that runs in virtual time may only read a file: its class path is that of
@@ -53,19 +69,34 @@ public final class FileNames {
         return folder != null && !folder.isOwn(real.getPath());
     }
 
-    @InPlaceOf(UnixFileSystem.class)
-    public static boolean delete0(UnixFileSystem system, File file) {
-        return !isForeign(file) && system.delete0(file);
+    @InPlaceOf(FileSystem.class)
+    public static boolean delete(FileSystem system, File file) {
+        if (folder() == null) {
+            return system.delete(file);
+        }
+        var entry = entry(file);
+        return !isForeign(entry) && ((UnixFileSystem) system).delete0(entry);
     }
 
-    @InPlaceOf(UnixFileSystem.class)
-    public static boolean createDirectory0(UnixFileSystem system, File file) {
-        return !isForeign(file) && system.createDirectory0(file);
+    @InPlaceOf(FileSystem.class)
+    public static boolean createDirectory(FileSystem system, File file) {
+        if (folder() == null) {
+            return system.createDirectory(file);
+        }
+        var entry = entry(file);
+        return !isForeign(entry) && ((UnixFileSystem) system).createDirectory0(entry);
     }
 
-    @InPlaceOf(UnixFileSystem.class)
-    public static boolean rename0(UnixFileSystem system, File from, File to) {
-        return !isForeign(from) && !isForeign(to) && system.rename0(from, to);
+    @InPlaceOf(FileSystem.class)
+    public static boolean rename(FileSystem system, File from, File to) {
+        if (folder() == null) {
+            return system.rename(from, to);
+        }
+        var source = entry(from);
+        var target = entry(to);
+        return !isForeign(source)
+                && !isForeign(target)
+                && ((UnixFileSystem) system).rename0(source, target);
     }
 
     @InPlaceOf(UnixFileSystem.class)
@@ -84,11 +115,27 @@ public final class FileNames {
         return !isForeign(file) && system.setPermission0(file, access, isGiven, isForOwner);
     }
 
-    @InPlaceOf(UnixFileSystem.class)
-    public static String canonicalize0(UnixFileSystem system, String path) throws IOException {
+    /// As in the JDK, the longest beginning that exists is resolved, and the rest is normalized.
+    @InPlaceOf(FileSystem.class)
+    public static String canonicalize(FileSystem system, String path) throws IOException {
         var folder = folder();
-        var real = system.canonicalize0(path);
-        return folder == null ? real : folder.seen(real);
+        if (folder == null) {
+            return system.canonicalize(path);
+        }
+        var file = new File(path);
+        var parent = file.getParent();
+        if (parent == null || file.exists()) {
+            return folder.seen(system.canonicalize(path));
+        }
+        if (folder.real(parent).equals(Folder.LOOP)) {
+            throw new IOException("Too many levels of symbolic links");
+        }
+        var directory = canonicalize(system, parent);
+        return switch (file.getName()) {
+            case "." -> directory;
+            case ".." -> Objects.requireNonNullElse(new File(directory).getParent(), directory);
+            default -> system.resolve(directory, file.getName());
+        };
     }
 
     /// The working directory is the root.
@@ -201,7 +248,7 @@ public final class FileNames {
 
     private static void refuse(Folder folder, String real, String name)
             throws FileNotFoundException {
-        if (!folder.isOwn(real)) {
+        if (!folder.isWritable(real)) {
             throw new FileNotFoundException(name + " (" + Errno.text(Errno.EACCES) + ")");
         }
     }

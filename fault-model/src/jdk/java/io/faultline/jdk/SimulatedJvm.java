@@ -250,6 +250,16 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
             }
 
             @Override
+            public String entry(String name) {
+                return ProgramThreads.outside(() -> folder.entry(name));
+            }
+
+            @Override
+            public void expectLinks() {
+                folder.expectLinks();
+            }
+
+            @Override
             public String seen(String real) {
                 return folder.seen(real);
             }

@@ -89,8 +89,8 @@ public final class FileCalls {
             throws IOException {
         long address = UnixFileDispatcherImpl.map0(file, protection, position, length, isSync);
         var disk = OwnDisk.here();
-        if (disk != null && protection == READ_AND_WRITE) {
-            disk.map(file, position, length, address);
+        if (disk != null) {
+            disk.map(file, position, length, address, protection == READ_AND_WRITE);
         }
         return address;
     }

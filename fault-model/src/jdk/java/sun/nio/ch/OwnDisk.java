@@ -8,6 +8,7 @@ import jdk.internal.access.SharedSecrets;
 
 import sun.nio.fs.FileAttributes;
 
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -29,6 +30,9 @@ public final class OwnDisk {
 
     /// The numbers of open files of which each write is stored before it ends.
     private final BitSet synchronous = new BitSet();
+
+    /// The numbers of open files that are devices, and so not on the disk.
+    private final BitSet devices = new BitSet();
 
     public OwnDisk(Disk disk) {
         this.disk = disk;
@@ -81,12 +85,16 @@ public final class OwnDisk {
     public static long change(FileDescriptor file, long from, long length, Change change)
             throws IOException {
         var own = here();
-        if (own == null) {
+        if (own == null || own.isDevice(file)) {
             return change.apply();
         }
         var key = FileKey.create(file);
         check(outside(() -> own.disk.change(key, path(file), from, length)));
         long result = change.apply();
+        outside(() -> {
+            own.disk.changed(key, from, length);
+            return null;
+        });
         FileAttributes.written(DESCRIPTORS.get(file));
         if (own.synchronous.get(DESCRIPTORS.get(file))) {
             check(own.store(stored -> own.disk.force(key, stored)));
@@ -106,7 +114,11 @@ public final class OwnDisk {
     /// @param isSynchronous whether each write is stored before it ends
     public void opened(FileDescriptor file, boolean isSynchronous) {
         synchronous.set(DESCRIPTORS.get(file), isSynchronous);
-        FileAttributes.opened(DESCRIPTORS.get(file));
+        devices.set(DESCRIPTORS.get(file), !FileAttributes.opened(DESCRIPTORS.get(file)));
+    }
+
+    private boolean isDevice(FileDescriptor file) {
+        return file.valid() && devices.get(DESCRIPTORS.get(file));
     }
 
     /// A file is about to be opened and emptied, if there is one.
@@ -115,7 +127,11 @@ public final class OwnDisk {
     public void empties(String path) {
         outside(() -> {
             try (var old = new FileInputStream(path)) {
-                disk.change(FileKey.create(old.getFD()), path, 0, Disk.ALL);
+                if (new File(path).canWrite()) {
+                    var key = FileKey.create(old.getFD());
+                    disk.change(key, path, 0, Disk.ALL);
+                    disk.changed(key, 0, Disk.ALL);
+                }
             } catch (FileNotFoundException e) {
                 // There is nothing to remove.
             } catch (IOException e) {
@@ -138,10 +154,14 @@ public final class OwnDisk {
         check(store(stored -> disk.force(address, stored)));
     }
 
-    void map(FileDescriptor file, long from, long length, long address) throws IOException {
+    void map(FileDescriptor file, long from, long length, long address, boolean writes)
+            throws IOException {
         var key = FileKey.create(file);
         outside(() -> {
-            disk.map(key, path(file), from, length, address);
+            disk.reuse(address, length);
+            if (writes) {
+                disk.map(key, path(file), from, length, address);
+            }
             return null;
         });
     }

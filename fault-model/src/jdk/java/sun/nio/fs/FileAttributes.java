@@ -47,14 +47,17 @@ public final class FileAttributes {
             return attributes;
         }
         var name = path.toAbsolutePath().toString();
-        var real = jvm.folder().real(name);
+        var real = followsLinks ? jvm.folder().real(name) : jvm.folder().entry(name);
+        if (attributes.isSymbolicLink()) {
+            attributes.st_size = PathNames.readlink(path).length;
+        }
         if (real.equals(name) || !jvm.folder().isOwn(real)) { // It is one of the real machine.
             setTime(attributes, Platform.BEGINNING);
         } else if (jvm.isReal(attributes.st_mtime_sec)) {
             long now = jvm.epochNanos();
             UnixNativeDispatcher.utimensat(
                     UnixConstants.AT_FDCWD,
-                    path,
+                    PathNames.followedIf(followsLinks, path),
                     now,
                     now,
                     followsLinks ? 0 : UnixConstants.AT_SYMLINK_NOFOLLOW);
@@ -76,11 +79,15 @@ public final class FileAttributes {
     }
 
     /// A program has opened a file, and perhaps made it by that.
-    public static void opened(int file) {
+    ///
+    /// @return whether it is a regular file, and no device such as `/dev/null`
+    public static boolean opened(int file) {
         try {
-            if (jvm().isReal(UnixFileAttributes.get(file).st_mtime_sec)) {
+            var attributes = UnixFileAttributes.get(file);
+            if (attributes.isRegularFile() && jvm().isReal(attributes.st_mtime_sec)) {
                 written(file);
             }
+            return attributes.isRegularFile();
         } catch (UnixException e) {
             throw new AssertionError(e);
         }
@@ -92,7 +99,7 @@ public final class FileAttributes {
             long now = jvm().epochNanos();
             UnixNativeDispatcher.futimens(file, now, now);
         } catch (UnixException e) {
-            // It is none of the program's own, such as /dev/null.
+            // The write itself has succeeded.
         }
     }
 
@@ -109,7 +116,7 @@ public final class FileAttributes {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void statvfs(UnixPath path, UnixFileStoreAttributes attributes)
             throws UnixException {
-        UnixNativeDispatcher.statvfs(path, attributes);
+        UnixNativeDispatcher.statvfs(PathNames.followed(path), attributes);
         if (jvm() != null) {
             attributes.f_frsize = BLOCK;
             attributes.f_blocks = BLOCKS;

@@ -15,15 +15,20 @@ public final class FileOpenings {
     /// A file that is to be emptied is so after it was opened.
     @InPlaceOf(UnixNativeDispatcher.class)
     public static int open(UnixPath path, int flags, int mode) throws UnixException {
+        int exclusive = UnixConstants.O_NOFOLLOW | UnixConstants.O_EXCL;
+        var resolved = PathNames.followedIf((flags & exclusive) == 0, path);
+        var folder = PathNames.folder();
+        if (folder == null || (flags & (UnixConstants.O_WRONLY | UnixConstants.O_RDWR)) == 0) {
+            return UnixNativeDispatcher.open(resolved, flags, mode);
+        }
+        if (!folder.isWritable(folder.entry(resolved.toString()))) {
+            throw new UnixException(UnixConstants.EACCES);
+        }
         var disk = OwnDisk.here();
         if (disk == null) {
-            return UnixNativeDispatcher.open(path, flags, mode);
+            return UnixNativeDispatcher.open(resolved, flags, mode);
         }
-        if ((flags & (UnixConstants.O_WRONLY | UnixConstants.O_RDWR)) == 0) {
-            return UnixNativeDispatcher.open(path, flags, mode);
-        }
-        OwnPaths.check(path);
-        int file = UnixNativeDispatcher.open(path, flags & ~UnixConstants.O_TRUNC, mode);
+        int file = UnixNativeDispatcher.open(resolved, flags & ~UnixConstants.O_TRUNC, mode);
         disk.opened(
                 IOUtil.newFD(file), (flags & (UnixConstants.O_SYNC | UnixConstants.O_DSYNC)) != 0);
         if ((flags & UnixConstants.O_TRUNC) != 0) {

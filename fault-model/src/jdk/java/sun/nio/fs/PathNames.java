@@ -3,15 +3,43 @@ package sun.nio.fs;
 import io.faultline.jdk.Folder;
 import io.faultline.jdk.InPlaceOf;
 
+import java.util.Arrays;
+
 /// Has programs find their own files by the names that they give to `java.nio.file`.
+///
+/// A path reaches the kernel with all symbolic links resolved but one at its end. System calls that
+/// follow that one, too, pass their path through [#followed].
 public final class PathNames {
 
     private PathNames() {}
 
     /// The files of the program that calls; null if it is none that runs in virtual time.
-    private static Folder folder() {
+    static Folder folder() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.folder();
+    }
+
+    /// The path with `/.` appended, so that a link at its end is resolved like the others.
+    static UnixPath followed(UnixPath path) {
+        if (folder() == null) {
+            return path;
+        }
+        var name = path.asByteArray();
+        var longer = Arrays.copyOf(name, name.length + 2);
+        longer[name.length] = '/';
+        longer[name.length + 1] = '.';
+        return new UnixPath(path.getFileSystem(), longer);
+    }
+
+    static UnixPath followedIf(boolean followsLinks, UnixPath path) {
+        return followsLinks ? followed(path) : path;
+    }
+
+    /// Where an open file really is now.
+    static String real(int file) throws UnixException {
+        try (var link = NativeBuffers.asNativeBuffer(Util.toBytes("/proc/self/fd/" + file))) {
+            return Util.toString(UnixNativeDispatcher.readlink0(link.address()));
+        }
     }
 
     @InPlaceOf(UnixPath.class)
@@ -19,7 +47,13 @@ public final class PathNames {
         var folder = folder();
         return folder == null
                 ? path.getByteArrayForSysCalls()
-                : Util.toBytes(folder.real(path.toString()));
+                : Util.toBytes(folder.entry(path.toString()));
+    }
+
+    /// The JDK reuses a buffer for the same path object, which may lead elsewhere by now.
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static NativeBuffer copyToNativeBuffer(UnixPath path) {
+        return NativeBuffers.asNativeBuffer(getByteArrayForSysCalls(path));
     }
 
     /// The working directory is the root.
@@ -29,29 +63,48 @@ public final class PathNames {
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
-    public static byte[] realpath(UnixPath path) throws UnixException {
-        return seen(UnixNativeDispatcher.realpath(path));
+    public static void stat(UnixPath path, UnixFileAttributes attributes) throws UnixException {
+        UnixNativeDispatcher.stat(followed(path), attributes);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
-    public static byte[] readlink(UnixPath path) throws UnixException {
-        return seen(UnixNativeDispatcher.readlink(path));
+    public static int stat2(UnixPath path, UnixFileAttributes attributes) {
+        return UnixNativeDispatcher.stat2(followed(path), attributes);
     }
 
-    private static byte[] seen(byte[] real) {
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static int access(UnixPath path, int mode) {
+        return UnixNativeDispatcher.access(followed(path), mode);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static long opendir(UnixPath path) throws UnixException {
+        return UnixNativeDispatcher.opendir(followed(path));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static byte[] realpath(UnixPath path) throws UnixException {
+        var real = UnixNativeDispatcher.realpath(followed(path));
         var folder = folder();
         return folder == null ? real : Util.toBytes(folder.seen(Util.toString(real)));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
+    public static byte[] readlink(UnixPath path) throws UnixException {
+        var stored = UnixNativeDispatcher.readlink(path);
+        return folder() == null ? stored : Util.toBytes(Folder.target(Util.toString(stored)));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
     public static void symlink(byte[] target, UnixPath link) throws UnixException {
         var folder = folder();
-        boolean isAbsolute = target.length > 0 && target[0] == '/';
+        if (folder == null || target.length == 0) { // Linux refuses an empty target.
+            UnixNativeDispatcher.symlink(target, link);
+            return;
+        }
         OwnPaths.check(link);
+        folder.expectLinks();
         UnixNativeDispatcher.symlink(
-                folder == null || !isAbsolute
-                        ? target
-                        : Util.toBytes(folder.real(Util.toString(target))),
-                link);
+                Util.toBytes(Folder.LINK_PREFIX + Util.toString(target)), link);
     }
 }

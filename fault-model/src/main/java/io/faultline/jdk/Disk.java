@@ -17,6 +17,9 @@ public interface Disk {
     /// @return 0, or why that fails: a number of [Errno] with a minus before it
     int change(Object file, String path, long from, long length);
 
+    /// The call that [#change] announced has succeeded.
+    void changed(Object file, long from, long length);
+
     /// Whether it may be that something cannot be read now, so that it is worth while to ask.
     boolean isFailing();
 
@@ -24,6 +27,10 @@ public interface Disk {
     ///
     /// @return 0, or why that fails: a number of [Errno] with a minus before it
     int read(Object file, String path);
+
+    /// A range of addresses belongs to a new mapping of any mode. Older mappings there are gone:
+    /// the garbage collector unmaps without notice.
+    void reuse(long address, long length);
 
     /// A program can write to a part of a file from now on as to its memory.
     ///

@@ -1,12 +1,27 @@
 package io.faultline.jdk;
 
-/// The file system of a machine: a folder of the real one, which is its root.
+/// The file system of a machine: a folder of the real one, which is its root. Paths and symbolic
+/// links are resolved inside that root, as after `chroot`.
 public interface Folder {
 
-    /// Where a file really is.
+    /// The one real file outside the root that a program may open for writing.
+    String NULL_DEVICE = "/dev/null";
+
+    /// Precedes the target of each symbolic link that a program creates. The real kernel cannot
+    /// follow such a link (`ENOTDIR`), so only [#real] gives it a meaning.
+    String LINK_PREFIX = "/dev/null/";
+
+    /// The real path of a name with too many symbolic links. Every system call fails on it with
+    /// `ELOOP`, because Linux follows at most 40.
+    String LOOP = "/proc/self/root".repeat(41) + LINK_PREFIX + "loop";
+
+    /// Where a file really is, after following all symbolic links.
     ///
     /// @param name as the program gives it; what is relative begins in the root
     String real(String name);
+
+    /// Where a directory entry really is: as [#real], but a link at the end is not followed.
+    String entry(String name);
 
     /// What the program calls a file.
     ///
@@ -17,4 +32,17 @@ public interface Folder {
     ///
     /// @param real where it really is
     boolean isOwn(String real);
+
+    /// The program is about to create a symbolic link.
+    void expectLinks();
+
+    /// Whether the program may open a real file for writing.
+    default boolean isWritable(String real) {
+        return isOwn(real) || real.equals(NULL_DEVICE);
+    }
+
+    /// The target of a symbolic link as the program gave it.
+    static String target(String stored) {
+        return stored.startsWith(LINK_PREFIX) ? stored.substring(LINK_PREFIX.length()) : stored;
+    }
 }

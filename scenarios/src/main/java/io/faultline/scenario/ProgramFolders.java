@@ -1,10 +1,11 @@
 package io.faultline.scenario;
 
+import io.faultline.model.jvm.FileTree;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,14 +42,18 @@ final class ProgramFolders {
         try {
             Files.createDirectories(folder);
             var copied = files.flatMap(ProgramFiles::folder).map(Path::of);
+            var copy = new FolderCopy(folder);
             if (copied.isPresent()) {
-                copy(copied.get(), folder);
+                copy.copyFiles(copied.get());
             }
-            Files.createDirectories(folder.resolve("tmp"));
             for (var file : files.map(ProgramFiles::texts).orElse(Map.of()).entrySet()) {
-                var to = folder.resolve(file.getKey());
+                var to = copy.throughLinks(folder.resolve(file.getKey()));
                 Files.createDirectories(to.getParent());
                 Files.writeString(to, file.getValue().text());
+            }
+            copy.createLinks();
+            if (!Files.isSymbolicLink(folder.resolve("tmp"))) {
+                Files.createDirectories(folder.resolve("tmp"));
             }
             return folder;
         } catch (IOException e) {
@@ -56,22 +61,13 @@ final class ProgramFolders {
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        try (var all = Files.walk(from)) {
-            for (var file : all.skip(1).toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        }
-    }
-
     private static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;
         }
-        try (var all = Files.walk(folder)) {
-            for (var file : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        FileTree.empty(folder);
+        try {
+            Files.delete(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,7 +5,9 @@ import io.faultline.jdk.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +31,9 @@ final class FirstFiles {
         var beginning = FileTime.from(Platform.BEGINNING, TimeUnit.NANOSECONDS);
         try (var all = Files.walk(root)) {
             for (var file : all.toList()) {
-                Files.setLastModifiedTime(file, beginning);
+                Files.getFileAttributeView(
+                                file, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setTimes(beginning, null, null);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -38,31 +42,17 @@ final class FirstFiles {
 
     /// The machine is replaced by a new one.
     void restore() {
-        empty(root);
+        FileTree.empty(root);
         copy(copy, root);
         makeOld(root);
-    }
-
-    /// Makes a folder, or removes what is in it.
-    static void empty(Path folder) {
-        try {
-            Files.createDirectories(folder);
-            try (var all = Files.walk(folder)) {
-                for (var file : all.skip(1).toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static void copy(Path from, Path to) {
         try (var all = Files.walk(from)) {
             for (var file : all.toList()) {
                 var copied = to.resolve(from.relativize(file));
-                if (!Files.isDirectory(copied)) {
-                    Files.copy(file, copied);
+                if (!Files.isDirectory(copied, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.copy(file, copied, LinkOption.NOFOLLOW_LINKS);
                 }
             }
         } catch (IOException e) {

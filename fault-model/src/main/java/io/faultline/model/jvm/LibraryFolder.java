@@ -24,11 +24,14 @@ final class LibraryFolder {
     /// Where jars are: a jar may name others that are beside or below it.
     private final List<String> folders;
 
+    private final ClassPathJars jars;
+
     LibraryFolder(List<Path> classPath) {
         for (var place : classPath) {
             var name = place.getFileName().toString();
             places.put(places.containsKey(name) ? places.size() + "-" + name : name, real(place));
         }
+        jars = new ClassPathJars(places.values());
         folders =
                 places.values().stream()
                         .filter(place -> place.endsWith(JAR))
@@ -39,6 +42,11 @@ final class LibraryFolder {
 
     static String real(Path place) {
         return place.toAbsolutePath().normalize().toString();
+    }
+
+    /// Whether a real path is a jar of the class path.
+    boolean hasJar(String real) {
+        return jars.contains(real);
     }
 
     /// What `java.class.path` says.
@@ -77,7 +85,7 @@ final class LibraryFolder {
         }
         return folders.stream()
                 .map(folder -> folder + name)
-                .filter(file -> file.endsWith(JAR) && Files.exists(Path.of(file)))
+                .filter(file -> jars.contains(file) && Files.exists(Path.of(file)))
                 .findFirst()
                 .orElse(null);
     }

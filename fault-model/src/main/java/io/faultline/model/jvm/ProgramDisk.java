@@ -13,13 +13,13 @@ import io.faultline.model.cluster.Disk.Transfer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /// The disk of a program's machine. Its files are real ones, of which only the program's machine
@@ -55,6 +55,11 @@ final class ProgramDisk implements Disk {
     /// In the order in which they were changed first.
     private final Map<Object, FileHistory> files = new LinkedHashMap<>();
 
+    private record Mapped(FileHistory file, Mapping mapping) {}
+
+    /// Writable mappings by their first address.
+    private final NavigableMap<Long, Mapped> addresses = new TreeMap<>();
+
     /// When names have changed, or may have, of which the disk knows nothing yet.
     private long renamed = NEVER;
 
@@ -67,11 +72,11 @@ final class ProgramDisk implements Disk {
     /// @param hosts what `/etc/hosts` says
     ProgramDisk(Guest guest, Path root, String hosts) {
         this.guest = guest;
-        this.root = root;
-        var kept = root.resolveSibling("." + root.getFileName());
-        FirstFiles.empty(kept);
-        this.names = new StoredNames(root, kept);
-        this.first = new FirstFiles(root, kept.resolve("first"));
+        this.root = Path.of(FileTree.canonical(root.toString()));
+        var kept = this.root.resolveSibling("." + this.root.getFileName());
+        FileTree.empty(kept);
+        this.names = new StoredNames(this.root, kept);
+        this.first = new FirstFiles(this.root, kept.resolve("first"));
         this.hosts = written(kept.resolve("hosts"), hosts);
         this.chance = Kronos.random("disk/" + guest);
     }
@@ -91,7 +96,20 @@ final class ProgramDisk implements Disk {
         return new Folder() {
             @Override
             public String real(String name) {
-                var real = folder.real(name);
+                return used(folder.real(name));
+            }
+
+            @Override
+            public String entry(String name) {
+                return used(folder.entry(name));
+            }
+
+            @Override
+            public void expectLinks() {
+                folder.expectLinks();
+            }
+
+            private String used(String real) {
                 if (real.startsWith(root.toString())) {
                     nameIsUsed();
                 }
@@ -129,23 +147,26 @@ final class ProgramDisk implements Disk {
     private FileHistory history(Object file, String path) {
         var known = files.get(file);
         if (known == null) {
-            try {
-                if (!Files.isRegularFile(Path.of(path))) {
-                    return null;
-                }
-                known =
-                        new FileHistory(
-                                FileChannel.open(
-                                        Path.of(path),
-                                        StandardOpenOption.READ,
-                                        StandardOpenOption.WRITE));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            if (!isOwnRegularFile(Path.of(path))) {
+                return null;
             }
+            known = new FileHistory(path);
             closeSome();
             files.put(file, known);
         }
         return known;
+    }
+
+    /// A program may try to write to a library that it has opened for reading.
+    ///
+    /// @param path a real name, or the link of a descriptor in `/proc`, which outlives the name
+    private boolean isOwnRegularFile(Path path) {
+        try {
+            return Files.isRegularFile(path)
+                    && (path.startsWith(root) || Files.readSymbolicLink(path).startsWith(root));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void closeSome() {
@@ -164,6 +185,9 @@ final class ProgramDisk implements Disk {
 
     @Override
     public int change(Object file, String path, long from, long length) {
+        if (from < 0 || length < 0) {
+            return 0; // The call itself refuses that.
+        }
         if (length != ALL && !guest.host().storage().hasRoom()) {
             return -Errno.ENOSPC;
         }
@@ -173,9 +197,17 @@ final class ProgramDisk implements Disk {
             if (history.count() % MANY == 0) {
                 history.storeUntil(now - DATA_STORED);
             }
-            history.keep(now, from, length);
+            history.keep(now, path, from, length);
         }
         return 0;
+    }
+
+    @Override
+    public void changed(Object file, long from, long length) {
+        var history = files.get(file);
+        if (history != null) {
+            history.changed(from, length);
+        }
     }
 
     @Override
@@ -195,7 +227,7 @@ final class ProgramDisk implements Disk {
     /// Whether a file is one of the program, and no library.
     private boolean isOwn(String path) {
         try {
-            return Path.of(path).toRealPath().startsWith(root.toRealPath());
+            return Path.of(path).toRealPath().startsWith(root);
         } catch (IOException e) {
             return false; // It has no name any more.
         }
@@ -205,12 +237,25 @@ final class ProgramDisk implements Disk {
     public void map(Object file, String path, long from, long length, long address) {
         var history = history(file, path);
         if (history != null) {
-            history.map(path, from, length, address);
+            addresses.put(address, new Mapped(history, history.map(path, from, length)));
             if (!isWritingBack) {
                 isWritingBack = true;
                 writeBackLater();
             }
         }
+    }
+
+    @Override
+    public void reuse(long address, long length) {
+        var below = addresses.floorKey(address);
+        addresses.subMap(mappedAt(address) == null ? address : below, address + length).clear();
+    }
+
+    private Mapped mappedAt(long address) {
+        var below = addresses.floorEntry(address);
+        return below != null && address - below.getKey() < below.getValue().mapping.length()
+                ? below.getValue()
+                : null;
     }
 
     /// Programs write to memory without a word, so the operating system looks for that.
@@ -228,7 +273,10 @@ final class ProgramDisk implements Disk {
 
     @Override
     public void unmap(long address) {
-        files.values().forEach(file -> file.unmap(address));
+        var mapped = addresses.remove(address);
+        if (mapped != null) {
+            mapped.mapping.unmap();
+        }
     }
 
     @Override
@@ -238,12 +286,8 @@ final class ProgramDisk implements Disk {
 
     @Override
     public void force(long address, IntConsumer stored) {
-        force(
-                files.values().stream()
-                        .filter(file -> file.isMapped(address))
-                        .findFirst()
-                        .orElse(null),
-                stored);
+        var mapped = mappedAt(address);
+        force(mapped == null ? null : mapped.file, stored);
     }
 
     /// @param file null if nothing has changed in it
@@ -308,6 +352,7 @@ final class ProgramDisk implements Disk {
     private void dropCache() {
         files.values().forEach(FileHistory::close);
         files.clear();
+        addresses.clear();
         generation++;
     }
 

@@ -2,11 +2,8 @@ package io.faultline.model.jvm;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,30 +34,17 @@ final class StoredNames {
     }
 
     /// The names that programs see, with what tells files apart.
-    private SortedMap<Path, Object> seen() throws IOException {
+    private static SortedMap<Path, Object> seen(FileTree tree) {
         var seen = new TreeMap<Path, Object>();
-        Files.walkFileTree(
-                root,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes it) {
-                        seen.put(folder, FOLDER);
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes it) {
-                        seen.put(file, it.fileKey());
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+        tree.entries()
+                .forEach((path, it) -> seen.put(path, it.isDirectory() ? FOLDER : it.fileKey()));
         return seen;
     }
 
     /// What programs see is on the disk.
     void store() {
-        try {
-            names = seen();
+        try (var tree = new FileTree(root)) {
+            names = seen(tree);
             for (var name : names.entrySet()) {
                 if (name.getValue() != FOLDER && !files.containsKey(name.getValue())) {
                     var link = kept.resolve(String.valueOf(links++));
@@ -80,11 +64,11 @@ final class StoredNames {
 
     /// Programs see what is on the disk.
     void restore() {
-        try {
-            var seen = seen();
+        try (var tree = new FileTree(root)) {
+            var seen = seen(tree);
             for (var name : seen.reversed().entrySet()) {
                 if (!name.getValue().equals(names.get(name.getKey()))) {
-                    Files.delete(name.getKey());
+                    tree.delete(name.getKey());
                 }
             }
             for (var name : names.entrySet()) {

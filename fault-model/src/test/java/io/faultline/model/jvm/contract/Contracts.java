@@ -17,6 +17,7 @@ public final class Contracts {
                     ClockContracts.class,
                     FileContracts.class,
                     FutureContracts.class,
+                    LinkContracts.class,
                     LockContracts.class,
                     ManagementContracts.class,
                     NetworkContracts.class,

@@ -1,0 +1,74 @@
+package sun.nio.fs;
+
+import io.faultline.jdk.InPlaceOf;
+
+/// The system calls of `SecureDirectoryStream`, whose paths are relative to an open directory. Each
+/// becomes the call with an absolute path, and so stays in the root and reaches the simulated disk.
+public final class RelativeCalls {
+
+    private RelativeCalls() {}
+
+    /// The name that the program has for a path below an open directory.
+    private static UnixPath absolute(int directory, byte[] name) throws UnixException {
+        var path = new UnixPath(DefaultFileSystemProvider.instance().theFileSystem(), name);
+        return path.isAbsolute() || directory == UnixConstants.AT_FDCWD
+                ? path
+                : new UnixPath(
+                                path.getFileSystem(),
+                                PathNames.folder().seen(PathNames.real(directory)))
+                        .resolve(path);
+    }
+
+    /// The path for a call that follows links unless its flags have `AT_SYMLINK_NOFOLLOW`.
+    static UnixPath resolve(int directory, UnixPath path, int flags) throws UnixException {
+        return PathNames.folder() == null
+                ? path
+                : PathNames.followedIf(
+                        (flags & UnixConstants.AT_SYMLINK_NOFOLLOW) == 0,
+                        absolute(directory, path.asByteArray()));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static int openat(int directory, byte[] name, int flags, int mode) throws UnixException {
+        return PathNames.folder() == null
+                ? UnixNativeDispatcher.openat(directory, name, flags, mode)
+                : FileOpenings.open(absolute(directory, name), flags, mode);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void unlinkat(int directory, byte[] name, int flags) throws UnixException {
+        if (PathNames.folder() == null) {
+            UnixNativeDispatcher.unlinkat(directory, name, flags);
+        } else if ((flags & UnixConstants.AT_REMOVEDIR) == 0) {
+            OwnPaths.unlink(absolute(directory, name));
+        } else {
+            OwnPaths.rmdir(absolute(directory, name));
+        }
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void renameat(int source, byte[] from, int target, byte[] to)
+            throws UnixException {
+        if (PathNames.folder() == null) {
+            UnixNativeDispatcher.renameat(source, from, target, to);
+        } else {
+            OwnPaths.rename(absolute(source, from), absolute(target, to));
+        }
+    }
+
+    @InPlaceOf(UnixFileAttributes.class)
+    public static UnixFileAttributes get(int directory, UnixPath path, boolean followsLinks)
+            throws UnixException {
+        return PathNames.folder() == null
+                ? UnixFileAttributes.get(directory, path, followsLinks)
+                : FileAttributes.get(absolute(directory, path.asByteArray()), followsLinks);
+    }
+
+    @InPlaceOf(value = UnixFileAttributes.class, in = "sun.nio.fs.UnixSecureDirectoryStream")
+    public static UnixFileAttributes get(int file) throws UnixException {
+        var attributes = UnixFileAttributes.get(file);
+        return PathNames.folder() == null || attributes.nlink() == 0
+                ? attributes
+                : FileAttributes.get(absolute(file, new byte[0]), false);
+    }
+}
