@@ -1,7 +1,5 @@
 package io.faultline.scenario;
 
-import io.faultline.report.WholeFile;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -54,18 +51,20 @@ record Libraries(List<String> names) {
     ///
     /// @throws IllegalArgumentException if Maven does not
     String classPath() {
-        var key = UUID.nameUUIDFromBytes(names.toString().getBytes(StandardCharsets.UTF_8));
-        var kept = UserCache.folder().resolve("libraries-" + key);
+        var entry = CacheEntry.of("classpath", names.toString());
         try {
-            if (Files.exists(kept) && areThere(Files.readString(kept))) {
-                return Files.readString(kept);
+            if (!areThere(read(entry))) {
+                entry.invalidate();
             }
-            var found = find();
-            WholeFile.write(kept, found);
-            return found;
+            return read(entry);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private String read(CacheEntry entry) throws IOException {
+        var kept = entry.get(to -> Files.writeString(to.resolve("classpath"), find()));
+        return Files.readString(kept.resolve("classpath"));
     }
 
     private static boolean areThere(String classPath) {

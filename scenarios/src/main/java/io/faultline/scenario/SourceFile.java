@@ -5,16 +5,17 @@ import io.faultline.client.Entries;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,14 +64,36 @@ record SourceFile(Path file, String classPath) {
             for (var needed : classes(places)) {
                 key.append('\n').append(Files.getLastModifiedTime(needed));
             }
-            var kept = kept("compiled", key.toString());
-            if (!Files.exists(kept)) {
-                keep(kept, to -> compile(root, places, Files.createDirectory(to.resolve(CLASSES))));
-            }
-            var classes = kept.resolve(CLASSES);
+            var classes =
+                    CacheEntry.of("compiled", key.toString())
+                            .get(to ->
+                                    compile(
+                                            root,
+                                            places,
+                                            Files.createDirectory(to.resolve(CLASSES))))
+                            .resolve(CLASSES);
             return new Compiled(main(classes), classes + File.pathSeparator + whole);
         } catch (IOException e) {
             throw new IllegalArgumentException("'" + file + "' cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// The source files from which its classes are compiled.
+    List<Path> used() {
+        var classes = Path.of(compile().classPath().split(File.pathSeparator)[0]);
+        try {
+            var names = new HashSet<String>(); // looked up, never iterated
+            for (var compiled : ClassPath.files(classes)) {
+                ClassFile.of()
+                        .parse(compiled)
+                        .findAttribute(Attributes.sourceFile())
+                        .ifPresent(source -> names.add(source.sourceFile().stringValue()));
+            }
+            return sources(root()).stream()
+                    .filter(source -> names.contains(source.getFileName().toString()))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -104,41 +127,6 @@ record SourceFile(Path file, String classPath) {
         return places.stream()
                 .flatMap(it -> Files.isDirectory(it) ? ClassPath.files(it).stream() : Stream.of(it))
                 .toList();
-    }
-
-    private static Path kept(String what, String key) {
-        return UserCache.folder()
-                .resolve(what + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    /// Fills a new folder.
-    private interface Filling {
-        void fill(Path folder) throws IOException;
-    }
-
-    /// Makes a folder that is whole as soon as it is there.
-    private static void keep(Path folder, Filling filling) throws IOException {
-        var begun = Files.createTempDirectory(folder.getParent(), "begun-");
-        try {
-            filling.fill(begun);
-            Files.move(begun, folder);
-        } catch (FileSystemException e) {
-            if (!Files.isDirectory(folder)) { // Otherwise another thread or process was faster.
-                throw e;
-            }
-        } finally {
-            delete(begun);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (var all = Files.walk(folder)) {
-                for (var each : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
-        }
     }
 
     private void compile(Path root, List<Path> places, Path to) {
@@ -229,18 +217,13 @@ record SourceFile(Path file, String classPath) {
                 key.append(each.getFileName())
                         .append(new String(Files.readAllBytes(each), StandardCharsets.ISO_8859_1));
             }
-            var kept = kept("clients", key.toString());
-            if (!Files.exists(kept)) {
-                keep(
-                        kept,
-                        to -> {
-                            var folder = Files.createDirectories(to.resolve(CLIENTS));
-                            for (var each : files) {
-                                Files.copy(each, folder.resolve(each.getFileName().toString()));
-                            }
-                        });
-            }
-            return kept;
+            return CacheEntry.of("clients", key.toString())
+                    .get(to -> {
+                        var folder = Files.createDirectories(to.resolve(CLIENTS));
+                        for (var each : files) {
+                            Files.copy(each, folder.resolve(each.getFileName().toString()));
+                        }
+                    });
         }
     }
 }
