@@ -65,6 +65,8 @@
     <microraft.version>0.9</microraft.version>
     <scalecube-cluster.version>2.6.15</scalecube-cluster.version>
 
+    <antithesis.version>1.4.4</antithesis.version>
+    <antithesis-jackson.version>2.2.3</antithesis-jackson.version>
     <archunit.version>1.4.2</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>

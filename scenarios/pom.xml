@@ -96,6 +96,23 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- For the programs of one test. As a dependency it would be on the class path of the programs of all tests. -->
+            <id>The Antithesis SDK, with the dependencies that it declares</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <outputDirectory>${project.build.directory}/antithesis</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>com.antithesis</groupId><artifactId>sdk</artifactId><version>${antithesis.version}</version></artifactItem>
+                <artifactItem><groupId>com.antithesis</groupId><artifactId>ffi</artifactId><version>${antithesis.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${antithesis-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${antithesis-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${antithesis-jackson.version}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -2,6 +2,7 @@ apiVersion: faultline/v2
 name: my-service
 about: a service loses its power now and then; does it lose what it has acknowledged?
 programs:
+  enableAssertions: true
   server: { main: Server.java }
   writer: { main: Client.java, arguments: [write] }
   reader: { main: Client.java, arguments: [look], starts: 65s }

@@ -1,6 +1,7 @@
 package java.io;
 
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Platform;
 import io.faultline.jdk.SimulatedJvm;
 
 import sun.nio.ch.OwnDisk;
@@ -18,7 +19,7 @@ public final class StandardOutputs {
 
     /// Whether a file is one of them.
     static boolean isOne(String name) {
-        return name.equals(OUT) || name.equals(ERR);
+        return name.equals(OUT) || name.equals(ERR) || name.equals(Platform.SDK_DEVICE);
     }
 
     /// The program that writes to one of them; null if the stream is another, or the caller none
@@ -31,8 +32,18 @@ public final class StandardOutputs {
         return isOne ? ProgramThreads.jvm() : null;
     }
 
-    private static boolean isError(FileOutputStream stream) {
-        return stream.fd == FileDescriptor.err || ERR.equals(stream.path);
+    private static void print(SimulatedJvm writer, FileOutputStream stream, byte[] text) {
+        if (!Platform.SDK_DEVICE.equals(stream.path)) {
+            writer.print(text, stream.fd == FileDescriptor.err || ERR.equals(stream.path));
+        }
+    }
+
+    /// The machine gets a copy of what the Antithesis SDK writes, wherever that goes.
+    private static void copyToSdk(FileOutputStream stream, byte[] bytes, int from, int length) {
+        var jvm = stream.path == null ? null : ProgramThreads.jvm();
+        if (jvm != null && jvm.isSdkOutput(stream.path)) {
+            jvm.sdkOutput(Arrays.copyOfRange(bytes, from, from + length));
+        }
     }
 
     @InPlaceOf(FileOutputStream.class)
@@ -47,8 +58,9 @@ public final class StandardOutputs {
                         return 1;
                     });
         } else {
-            writer.print(new byte[] {(byte) one}, isError(stream));
+            print(writer, stream, new byte[] {(byte) one});
         }
+        copyToSdk(stream, new byte[] {(byte) one}, 0, 1);
     }
 
     @InPlaceOf(FileOutputStream.class)
@@ -65,8 +77,19 @@ public final class StandardOutputs {
                         return length;
                     });
         } else {
-            writer.print(Arrays.copyOfRange(bytes, from, from + length), isError(stream));
+            print(writer, stream, Arrays.copyOfRange(bytes, from, from + length));
         }
+        copyToSdk(stream, bytes, from, length);
+    }
+
+    /// The Antithesis SDK finds its device wherever it is on the class path, and the environment
+    /// that a program lists stays what the scenario gave it.
+    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS)
+    public static String getenv(String name) {
+        var value = System.getenv(name);
+        return value == null && name.equals(Platform.SDK_VARIABLE) && ProgramThreads.isHere()
+                ? Platform.SDK_DEVICE
+                : value;
     }
 
     /// The outputs of the JVM stay open when one of its programs closes them.

@@ -8,6 +8,7 @@ import jdk.internal.misc.Unsafe;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -56,19 +57,38 @@ public final class LeftThreads {
     public static void empty(Thread... threads) {
         for (var thread : threads) {
             if (isBlocked(thread)) {
-                var left = (VirtualThread) thread;
-                var next = left.next;
-                for (Class<?> type = left.getClass(); type != null; type = type.getSuperclass()) {
-                    empty(type, left);
-                }
-                left.next = next; // The JVM has it in a list.
-                left.state = VirtualThread.TERMINATED;
-                var loader = left.getClass().getClassLoader();
-                while (loader != null && !(loader instanceof BuiltinClassLoader)) {
-                    List.copyOf(loader.classes).forEach(type -> empty(type, null));
-                    loader = loader.getParent();
-                }
+                empty((VirtualThread) thread);
+                empty(thread.getClass().getClassLoader());
             }
+        }
+    }
+
+    /// Empties all threads of a program, and the static fields of the classes that they use.
+    public static void destroy(List<Thread> threads, ClassLoader loader) {
+        var loaders = new ArrayList<>(List.of(loader));
+        for (var thread : threads) {
+            if (thread.contextClassLoader != null && !loaders.contains(thread.contextClassLoader)) {
+                loaders.add(thread.contextClassLoader);
+            }
+            empty((VirtualThread) thread);
+        }
+        loaders.forEach(LeftThreads::empty);
+    }
+
+    private static void empty(VirtualThread thread) {
+        var next = thread.next;
+        for (Class<?> type = thread.getClass(); type != null; type = type.getSuperclass()) {
+            empty(type, thread);
+        }
+        thread.next = next; // The JVM has it in a list.
+        thread.state = VirtualThread.TERMINATED;
+    }
+
+    private static void empty(ClassLoader first) {
+        for (var loader = first;
+                loader != null && !(loader instanceof BuiltinClassLoader);
+                loader = loader.getParent()) {
+            List.copyOf(loader.classes).forEach(type -> empty(type, null));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +40,9 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
     /// The programs of the run, but for those that are over and have left nothing behind.
     private static final List<SimulatedJvm> ALL = new ArrayList<>();
 
+    /// The name of the machine on which a thread ran last.
+    private static String lastRun;
+
     /// A thread of a program that waits on one of them.
     private record Staying(Thread thread, Platform.Stay stay) {}
 
@@ -60,6 +64,7 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
     private static final int TERMINATED = 143;
 
     private final Platform platform;
+    private final String host;
 
     /// What programs ask for most often. Made once: until the JVM compiles a second time, a lambda
     /// that keeps something costs more than the clock.
@@ -76,6 +81,8 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
     private final Descriptors descriptors = new Descriptors();
     private final WeaklyReachable weaklyReachable = new WeaklyReachable();
     private final StuckThreads stuck = new StuckThreads();
+    private final WaitGraph waitGraph = new WaitGraph();
+    private final ProgramFailures failures = new ProgramFailures();
     private final OwnDisk disk;
     private final Folder folder;
     private final Output out = new Output(this, false);
@@ -111,11 +118,13 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
         Initialising.beginWithPrograms();
         Current.jvm = ProgramThreads::jvm;
         Current.end = SimulatedJvm::endAll;
+        Current.dissect = () -> HeapShares.largest(ALL, lastRun);
     }
 
     private SimulatedJvm(Platform platform, ClassLoader loader) {
         super(1);
         this.platform = platform;
+        this.host = platform.hostName();
         this.counted = platform::nanoTime;
         this.shown = platform::epochNanos;
         this.reading =
@@ -329,6 +338,19 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
         });
     }
 
+    /// Whether the Antithesis SDK writes to a file.
+    public boolean isSdkOutput(String path) {
+        return path.equals(environment().getOrDefault(Platform.SDK_VARIABLE, Platform.SDK_DEVICE));
+    }
+
+    /// Writes to the output of the Antithesis SDK.
+    public void sdkOutput(byte[] text) {
+        ProgramThreads.outside(() -> {
+            platform.sdkOutput(text);
+            return null;
+        });
+    }
+
     Output out() {
         return out;
     }
@@ -405,6 +427,7 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
         @Override
         public void run() {
             if (!isOver) {
+                lastRun = host;
                 TimeSlice.begin(since, platform.stepsUntilInterruption());
                 step.run();
                 waiting.handOver();
@@ -468,6 +491,16 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
     /// What only its weak references reach.
     public WeaklyReachable weaklyReachable() {
         return weaklyReachable;
+    }
+
+    /// Its threads, and what they wait for.
+    public WaitGraph waitGraph() {
+        return waitGraph;
+    }
+
+    /// Its uncaught exceptions and failed assertions.
+    public ProgramFailures failures() {
+        return failures;
     }
 
     /// Its threads that wait for a monitor.
@@ -549,6 +582,16 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
     @Override
     public SortedMap<String, String> stuckThreads() {
         return stuck.find(threads());
+    }
+
+    @Override
+    public List<Deadlock> newDeadlocks() {
+        return waitGraph.newDeadlocks();
+    }
+
+    @Override
+    public Optional<String> hang() {
+        return waitGraph.hang();
     }
 
     @Override

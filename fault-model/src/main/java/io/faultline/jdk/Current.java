@@ -1,5 +1,6 @@
 package io.faultline.jdk;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// What is known of programs, once there is one.
@@ -10,6 +11,9 @@ final class Current {
 
     /// Ends them all.
     static Runnable end = () -> {};
+
+    /// Finds the one that holds the most memory.
+    static Supplier<Optional<Jvm.Retained>> dissect = Optional::empty;
 
     private Current() {}
 }

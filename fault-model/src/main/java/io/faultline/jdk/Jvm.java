@@ -1,6 +1,8 @@
 package io.faultline.jdk;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
@@ -39,6 +41,17 @@ public interface Jvm {
         Current.end.run();
     }
 
+    /// The memory that a program keeps from being collected.
+    record Retained(String host, long bytes) {}
+
+    /// Finds the program that holds the most memory, by destroying one after the other and
+    /// collecting garbage. No program can run in this JVM afterwards.
+    ///
+    /// @return nothing if none holds a tenth of the heap
+    static Optional<Retained> dissect() {
+        return Current.dissect.get();
+    }
+
     /// The machine on which it runs.
     Platform platform();
 
@@ -63,6 +76,18 @@ public interface Jvm {
     /// Its threads that have not got on since this was last asked, by name, with what they wait for
     /// or do, for people. To be called in an event of the run.
     SortedMap<String, String> stuckThreads();
+
+    /// Threads that wait for each other's locks.
+    ///
+    /// @param threads their names
+    /// @param stacks what each waits for, and its stack trace
+    record Deadlock(String threads, String stacks) {}
+
+    /// The lock cycles that have formed since the last call.
+    List<Deadlock> newDeadlocks();
+
+    /// Where it waits, if none of its threads can ever run again.
+    Optional<String> hang();
 
     /// Whether it has ended or was killed.
     boolean isOver();

@@ -11,6 +11,12 @@ public interface Platform {
     /// What clocks show when a run begins, the first day of 2026, in nanoseconds since 1970.
     long BEGINNING = 1_767_225_600_000_000_000L;
 
+    /// The environment variable that names the file to which the Antithesis SDK writes.
+    String SDK_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
+
+    /// The device to which it writes unless that variable is set.
+    String SDK_DEVICE = "/dev/antithesis";
+
     /// What the clock has counted, in nanoseconds: it never goes back.
     long nanoTime();
 
@@ -79,6 +85,15 @@ public interface Platform {
 
     /// The program has written to its standard output, or to that for errors.
     void print(byte[] text, boolean isError);
+
+    /// The program has written to the output of the Antithesis SDK.
+    void sdkOutput(byte[] text);
+
+    /// A thread has not caught an exception, or an assertion has failed.
+    ///
+    /// @param exception its class and message
+    /// @param stack its stack trace, with those of its causes
+    void failed(String thread, String exception, String stack, boolean isAssertion);
 
     /// The program does what cannot be done in virtual time: ends the run.
     ///

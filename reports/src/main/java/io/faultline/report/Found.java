@@ -111,9 +111,9 @@ public record Found(
     /// What becomes of a run in which it must not be; nothing if it cannot be forbidden.
     public Optional<Judgement> forbidden() {
         var diagnosis = Diagnosis.named(name);
-        return asks.map(_ ->
+        return asks.map(line ->
                 new Judgement(
-                        diagnosis.isPresent() ? "never " + name : name,
+                        line.startsWith("never") ? "never " + name : name,
                         diagnosis.flatMap(Diagnosis::concern).orElse(Concern.SAFETY),
                         Answer.VIOLATED,
                         sentence,

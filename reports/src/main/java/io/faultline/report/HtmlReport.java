@@ -56,6 +56,7 @@ public record HtmlReport() implements Report {
         banner(result, html);
         expectations(result, html);
         findings(result, html);
+        threadFailures(result, html);
         var figures = Figure.all();
         section("when", "Timeline", html);
         // The script fills it, and closes what shows the same without one.
@@ -226,9 +227,18 @@ public record HtmlReport() implements Report {
         html.raw("</code> has the certificates in full.</p>\n");
     }
 
+    private static void threadFailures(Result result, Html html) {
+        var failures = ThreadFailure.in(result.trace());
+        if (!failures.isEmpty()) {
+            section("threads", "Stack traces", html);
+            failures.forEach(failure -> failure.write(html));
+        }
+    }
+
     /// A promise that was broken.
     private static void broken(Found found, Result result, Html html) {
-        html.raw("<h3><span class=\"badge violated\">broken</span> ");
+        boolean isPromise = found.asks().filter(line -> line.startsWith("always")).isPresent();
+        html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
         new Meaning(result.definitions()).write(found.name(), html);
         html.raw("</h3>\n");
         html.element("p", times(result).in(capital(found.sentence())) + ".");

@@ -15,6 +15,7 @@ import io.faultline.report.verdict.Judgement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// `result.json`: everything about a run but its trace, for machines.
@@ -62,6 +63,11 @@ public record JsonResult() implements Report {
                 .with("judgements", verdict.judgements().stream().map(JsonResult::json))
                 .with("findings", result.findings().stream().map(JsonResult::json))
                 .with("found", result.found().stream().map(JsonResult::json))
+                .with(
+                        "threadFailures",
+                        Optional.of(ThreadFailure.in(result.trace()))
+                                .filter(failures -> !failures.isEmpty())
+                                .map(failures -> failures.stream().map(ThreadFailure::json)))
                 .with("metrics", measurements(result.measurements()));
     }
 

@@ -4,6 +4,7 @@ import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.Observed.OwnObservation;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.Sentence;
 import io.faultline.model.observation.Sentence.Topic;
@@ -29,6 +30,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
         return switch (observation) {
             case Aside(var what) ->
                     of(what).map(said -> new Narration(Topic.VIEW, said.sentence()));
+            case AntithesisOutput(var line) -> Assertion.in(line).map(Narration::other);
             case Printed(var line, _) when Assertion.isOne(line) ->
                     Assertion.in(line).map(Narration::other);
             case Printed(var line, _) when line.isBlank() || MINOR.matcher(line).find() ->
@@ -40,6 +42,15 @@ public record Narration(Topic topic, Supplier<String> sentence) {
         };
     }
 
+    /// The same for a log of the run, which has every line that programs print.
+    public static Optional<Narration> inLog(Observation observation) {
+        return of(observation)
+                .or(() ->
+                        Optional.of(observation)
+                                .filter(Printed.class::isInstance)
+                                .map(Narration::other));
+    }
+
     /// The entries of a trace that may be worth a sentence. Most are of kinds that never are.
     public static Iterable<Trace.Entry> candidates(Trace trace) {
         return trace.from(
@@ -48,6 +59,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
                         !Observed.class.isAssignableFrom(kind)
                                 || OwnObservation.class.isAssignableFrom(kind)
                                 || kind == Printed.class
+                                || kind == AntithesisOutput.class
                                 || Wording.of(kind).isPresent());
     }
 
@@ -57,6 +69,6 @@ public record Narration(Topic topic, Supplier<String> sentence) {
 
     /// The sentence, without a full stop.
     public String text() {
-        return sentence.get();
+        return Printable.of(sentence.get());
     }
 }

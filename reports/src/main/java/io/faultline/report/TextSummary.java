@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A run on one screen, for a terminal: at most [#MAX_LINES] lines, what calls for attention first,
-/// and understandable without colour.
+/// A run on one screen, for a terminal: at most [#MAX_LINES] lines besides stack traces, what calls
+/// for attention first, and understandable without colour.
 ///
 /// @param colour whether to colour the answers by ANSI escape codes
 public record TextSummary(boolean colour) {
@@ -41,31 +41,36 @@ public record TextSummary(boolean colour) {
     }
 
     private List<String> lines(Result result) {
+        var failures = ThreadFailure.in(result.trace());
         var lines = new ArrayList<String>();
         lines.add(
                 painted(result.verdict().answer(), result.answerInWords().toUpperCase(Locale.ROOT))
                         + "  "
                         + result.scenario()
-                        + reason(result));
+                        + reason(result, failures));
         lines.add("");
         var below = new ArrayList<String>();
         found(result, below);
+        var stacks = ThreadFailure.text(failures);
+        below.addAll(stacks);
         latencies(result.measurements(), below);
         facts(result, below);
-        judgements(result.verdict().byUrgency(), MAX_LINES - lines.size() - below.size(), lines);
+        int room = MAX_LINES - lines.size() - below.size() + stacks.size();
+        judgements(result.verdict().byUrgency(), room, lines);
         lines.addAll(below);
         return lines;
     }
 
     /// What is grave, whether or not the scenario asks for it; else why the run did not hold, or
     /// which promise about data was broken in one that did.
-    private static String reason(Result result) {
+    private static String reason(Result result, List<ThreadFailure> failures) {
         var grave = Finding.grave(result.findings(), result.outcome().clock());
         var reason =
                 grave.isEmpty()
                         ? result.reason().map(first -> first.name() + ", " + first.remark())
                         : Optional.of(grave.getFirst().inShort() + others(grave.size() - 1));
         return reason.or(() -> harmToData(result))
+                .or(() -> uncaught(failures))
                 .map(it -> ": " + Quantity.inMilliseconds(it))
                 .orElse("");
     }
@@ -76,6 +81,15 @@ public record TextSummary(boolean colour) {
                 .findFirst()
                 .map(found ->
                         "data is lost or wrong (%s at %s)".formatted(found.name(), found.from()));
+    }
+
+    private static Optional<String> uncaught(List<ThreadFailure> failures) {
+        int count =
+                failures.stream()
+                        .filter(ThreadFailure::isUncaught)
+                        .mapToInt(ThreadFailure::count)
+                        .sum();
+        return Optional.of(Quantity.count(count, "uncaught exception")).filter(_ -> count > 0);
     }
 
     private static String others(int count) {

@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.model.Protocol;
+import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
@@ -12,6 +13,7 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.Yaml.Mapping;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,10 +54,18 @@ record ActorsAlone(Bindings bindings, Problems problems) {
                             && !isMeasured(name.value());
             if ((isExpected || isMetric)
                     && !OF_ALL.contains(name.value())
+                    && !isOfPrograms(name.value())
                     && !Own.isMeant(name.value())) {
                 refuse(name.value(), name.place());
             }
         }
+    }
+
+    private boolean isOfPrograms(String name) {
+        return name.equals(Judge.ANYTHING)
+                ? bindings.at("programs", Programs.class).isPresent()
+                : Arrays.stream(Occurrence.values())
+                        .anyMatch(it -> it.isOfPrograms() && it.label().equals(name));
     }
 
     /// Whatever differs from its default was meant to do something.

@@ -1,162 +1,185 @@
 package io.faultline.scenario;
 
 import io.faultline.report.verdict.Assertion;
+import io.faultline.report.verdict.Assertions;
+import io.faultline.report.verdict.Assertions.Unnamed;
 import io.faultline.report.verdict.Demand;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.Instruction;
-import java.lang.classfile.Opcode;
-import java.lang.classfile.instruction.ArrayLoadInstruction;
-import java.lang.classfile.instruction.ConstantInstruction;
-import java.lang.classfile.instruction.ConvertInstruction;
-import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeDynamicInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.LoadInstruction;
-import java.lang.classfile.instruction.NewObjectInstruction;
-import java.lang.classfile.instruction.OperatorInstruction;
-import java.lang.classfile.instruction.StackInstruction;
-import java.lang.classfile.instruction.TypeCheckInstruction;
-import java.lang.constant.ConstantDescs;
-import java.lang.constant.MethodTypeDesc;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.jar.JarFile;
-import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 
 /// The assertions that the code of programs makes with the [Antithesis
 /// SDK](https://antithesis.com/docs/using_antithesis/sdk/), whether that code runs or not. So it is
 /// known which of them were never reached.
+///
+/// Jars that a manifest names count, and so do jars inside a jar, as Spring Boot packages them.
 final class AssertionCalls {
 
     private static final String SDK = "com/antithesis/sdk/";
     private static final String ASSERT = SDK + "Assert";
     private static final String LIFECYCLE = SDK + "Lifecycle";
     private static final String CLASS = ".class";
+    private static final String JAR = ".jar";
 
-    private static final Map<Build, List<Assertion>> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<Build, Boolean> HAS_SDK = new ConcurrentHashMap<>();
+    private static final Map<Build, AssertionCalls> KNOWN = new ConcurrentHashMap<>();
+
+    private final List<Assertion> named = new ArrayList<>();
+    private final List<Unnamed> unnamed = new ArrayList<>();
 
     /// A jar or folder, and when something in it was last written.
     private record Build(Path place, FileTime written) {}
 
     private AssertionCalls() {}
 
-    /// Whether the SDK is among the classes of a program.
-    static boolean areIn(List<Path> places) {
-        return places.stream().anyMatch(AssertionCalls::hasSdk);
+    /// The assertions in those class paths that have the SDK, in the order of these.
+    static Assertions in(List<ClassPath> classPaths) {
+        var found =
+                classPaths.stream()
+                        .distinct()
+                        .map(ClassPath::withManifests)
+                        .filter(places -> places.stream().anyMatch(AssertionCalls::hasSdk))
+                        .flatMap(List::stream)
+                        .distinct()
+                        .map(place -> KNOWN.computeIfAbsent(build(place), _ -> read(place)))
+                        .toList();
+        return new Assertions(
+                found.stream().flatMap(it -> it.named.stream()).distinct().toList(),
+                found.stream().flatMap(it -> it.unnamed.stream()).distinct().toList());
     }
 
     private static boolean hasSdk(Path place) {
-        if (Files.isDirectory(place)) {
-            return Files.exists(place.resolve(ASSERT + CLASS));
-        }
-        try (var jar = new JarFile(place.toFile())) {
-            return jar.getEntry(ASSERT + CLASS) != null;
+        return Files.isDirectory(place)
+                ? Files.exists(place.resolve(ASSERT + CLASS))
+                : HAS_SDK.computeIfAbsent(build(place), _ -> jarHasSdk(place));
+    }
+
+    private static boolean jarHasSdk(Path place) {
+        try (var jar = new ZipFile(place.toFile())) {
+            for (var entry : Collections.list(jar.entries())) {
+                // The names of a nested jar's entries are not compressed.
+                if (entry.getName().endsWith(ASSERT + CLASS)
+                        || entry.getName().endsWith(JAR)
+                                && has(jar.getInputStream(entry).readAllBytes(), ASSERT + CLASS)) {
+                    return true;
+                }
+            }
+            return false;
         } catch (IOException e) {
             return false; // A class that is loaded from it says so.
         }
     }
 
-    /// The assertions in jars and folders, in the order of these.
-    static List<Assertion> in(List<Path> places) {
-        return places.stream()
-                .map(place -> new Build(place, written(place)))
-                .flatMap(build -> KNOWN.computeIfAbsent(build, it -> read(it.place())).stream())
-                .distinct()
-                .toList();
+    private static boolean has(byte[] bytes, String text) {
+        return new String(bytes, StandardCharsets.ISO_8859_1).contains(text);
     }
 
-    private static FileTime written(Path place) {
+    private static Build build(Path place) {
         try (var files = Files.walk(place)) {
-            return files.map(file -> FileTime.fromMillis(file.toFile().lastModified()))
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow();
+            return new Build(
+                    place,
+                    files.map(file -> FileTime.fromMillis(file.toFile().lastModified()))
+                            .max(Comparator.naturalOrder())
+                            .orElseThrow());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static List<Assertion> read(Path place) {
+    private static AssertionCalls read(Path place) {
+        var calls = new AssertionCalls();
         try {
-            return Files.isDirectory(place) ? inFolder(place) : inJar(place);
+            if (Files.isDirectory(place)) {
+                for (var file : ClassPath.files(place).stream().sorted().toList()) {
+                    if (file.toString().endsWith(CLASS)) {
+                        calls.readClass(Files.readAllBytes(file));
+                    }
+                }
+            } else {
+                calls.readJar(place);
+            }
+            return calls;
         } catch (IOException e) {
             throw new UncheckedIOException("the classes in " + place + " cannot be read", e);
         }
     }
 
-    private static List<Assertion> inFolder(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(CLASS))
-                    .sorted()
-                    .flatMap(file -> {
-                        try {
-                            return in(Files.readAllBytes(file));
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    })
-                    .toList();
+    private void readJar(Path place) throws IOException {
+        try (var jar = new ZipFile(place.toFile())) {
+            for (var entry : Collections.list(jar.entries())) {
+                if (entry.getName().endsWith(CLASS)) {
+                    readClass(jar.getInputStream(entry).readAllBytes());
+                } else if (entry.getName().endsWith(JAR)) {
+                    readNested(jar.getInputStream(entry).readAllBytes());
+                }
+            }
         }
     }
 
-    private static List<Assertion> inJar(Path place) throws IOException {
-        try (var jar = new JarFile(place.toFile())) {
-            return jar.stream()
-                    .filter(entry -> entry.getName().endsWith(CLASS))
-                    .filter(entry -> !entry.getName().startsWith(SDK))
-                    .flatMap(entry -> {
-                        try (var in = jar.getInputStream(entry)) {
-                            return in(in.readAllBytes());
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    })
-                    .toList();
+    private void readNested(byte[] bytes) throws IOException {
+        try (var jar = new ZipInputStream(new ByteArrayInputStream(bytes))) {
+            for (var entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+                if (entry.getName().endsWith(CLASS)) {
+                    readClass(jar.readAllBytes());
+                }
+            }
         }
     }
 
-    private static Stream<Assertion> in(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1).contains(SDK)
-                ? ClassFile.of().parse(bytes).methods().stream()
-                        .flatMap(method -> method.code().stream())
-                        .flatMap(AssertionCalls::in)
-                : Stream.empty();
-    }
-
-    private static Stream<Assertion> in(CodeModel code) {
-        var instructions =
-                code.elementStream()
-                        .filter(Instruction.class::isInstance)
-                        .map(Instruction.class::cast)
-                        .toList();
-        return Stream.iterate(0, i -> i < instructions.size(), i -> i + 1)
-                .flatMap(i -> call(instructions, i).stream());
-    }
-
-    private static Optional<Assertion> call(List<Instruction> code, int at) {
-        if (!(code.get(at) instanceof InvokeInstruction call)) {
-            return Optional.empty();
+    private void readClass(byte[] bytes) {
+        if (!has(bytes, SDK)) {
+            return;
         }
-        var name = call.name().stringValue();
-        return switch (call.owner().asInternalName()) {
-            case LIFECYCLE ->
-                    name.equals("setupComplete") ? Optional.of(Assertion.SETUP) : Optional.empty();
-            case ASSERT ->
-                    demand(name)
-                            .flatMap(demand ->
-                                    message(code, at).map(it -> new Assertion(demand, it)));
-            default -> Optional.empty();
-        };
+        var type = ClassFile.of().parse(bytes);
+        var name = type.thisClass().asInternalName();
+        if (name.startsWith(SDK)) {
+            return;
+        }
+        var file =
+                type.findAttribute(Attributes.sourceFile())
+                        .map(source -> source.sourceFile().stringValue())
+                        .orElse(name);
+        type.methods().stream()
+                .flatMap(method -> method.code().stream())
+                .flatMap(code -> StringArguments.of(code).stream())
+                .forEach(call -> add(call, file));
+    }
+
+    /// The message is the last parameter but one.
+    private void add(StringArguments.Call call, String file) {
+        var owner = call.instruction().owner().asInternalName();
+        var method = call.instruction().name().stringValue();
+        if (owner.equals(LIFECYCLE) && method.equals("setupComplete")) {
+            named.add(Assertion.SETUP);
+        }
+        demand(method)
+                .filter(_ -> owner.equals(ASSERT))
+                .ifPresent(demand ->
+                        call.slots()
+                                .get(call.slots().size() - 2)
+                                .ifPresentOrElse(
+                                        message -> named.add(new Assertion(demand, message)),
+                                        () ->
+                                                unnamed.add(
+                                                        new Unnamed(
+                                                                demand,
+                                                                file + ":" + call.line()))));
     }
 
     /// What a method of the SDK asks for: `alwaysLessThan` is a kind of `always`.
@@ -169,57 +192,5 @@ final class AssertionCalls {
             case String it when it.startsWith("sometimes") -> Optional.of(Demand.SOMETIMES);
             default -> Optional.empty();
         };
-    }
-
-    /// The last parameter but one, which is a constant as the SDK asks for it: what was put on the
-    /// stack before the instructions that put the last one there.
-    ///
-    /// @return nothing if there are branches between
-    private static Optional<String> message(List<Instruction> code, int call) {
-        int needed = 1;
-        int at = call - 1;
-        for (; at >= 0 && needed > 0; at--) {
-            var effect = Effect.of(code.get(at));
-            if (effect.isEmpty()) {
-                return Optional.empty();
-            }
-            needed = Math.max(0, needed - effect.get().pushed) + effect.get().popped;
-        }
-        return at >= 0
-                        && code.get(at) instanceof ConstantInstruction constant
-                        && constant.constantValue() instanceof String text
-                ? Optional.of(text)
-                : Optional.empty();
-    }
-
-    /// How many values an instruction takes from the stack, and how many it puts there.
-    private record Effect(int popped, int pushed) {
-
-        static Optional<Effect> of(Instruction instruction) {
-            return Optional.ofNullable(
-                    switch (instruction) {
-                        case ConstantInstruction _, LoadInstruction _, NewObjectInstruction _ ->
-                                new Effect(0, 1);
-                        case TypeCheckInstruction _, ConvertInstruction _ -> new Effect(1, 1);
-                        case ArrayLoadInstruction _ -> new Effect(2, 1);
-                        case OperatorInstruction it ->
-                                new Effect(it.opcode().name().endsWith("NEG") ? 1 : 2, 1);
-                        case FieldInstruction it when it.opcode() == Opcode.GETSTATIC ->
-                                new Effect(0, 1);
-                        case FieldInstruction it when it.opcode() == Opcode.GETFIELD ->
-                                new Effect(1, 1);
-                        case StackInstruction it when it.opcode() == Opcode.DUP -> new Effect(1, 2);
-                        case InvokeDynamicInstruction it -> of(it.typeSymbol(), 0);
-                        case InvokeInstruction it ->
-                                of(it.typeSymbol(), it.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
-                        default -> null;
-                    });
-        }
-
-        private static Effect of(MethodTypeDesc type, int objects) {
-            return new Effect(
-                    type.parameterCount() + objects,
-                    type.returnType().equals(ConstantDescs.CD_void) ? 0 : 1);
-        }
     }
 }

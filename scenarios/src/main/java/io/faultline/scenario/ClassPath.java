@@ -5,6 +5,7 @@ import io.faultline.scenario.format.Names;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -188,6 +193,38 @@ public record ClassPath(List<Path> places) {
             return found;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Its places, and those that the `Class-Path` attributes of their manifests name.
+    List<Path> withManifests() {
+        var all = new LinkedHashSet<Path>();
+        places.forEach(place -> addWithManifest(place.toAbsolutePath().normalize(), all));
+        return List.copyOf(all);
+    }
+
+    private static void addWithManifest(Path place, Set<Path> all) {
+        if (!Files.exists(place) || !all.add(place) || Files.isDirectory(place)) {
+            return;
+        }
+        for (var url : manifestClassPath(place)) {
+            try {
+                addWithManifest(Path.of(place.toUri().resolve(url)).normalize(), all);
+            } catch (IllegalArgumentException | FileSystemNotFoundException _) {
+                // The JVM also ignores an entry that is not the URL of a file.
+            }
+        }
+    }
+
+    private static List<String> manifestClassPath(Path place) {
+        try (var jar = new JarFile(place.toFile(), false)) {
+            return Stream.ofNullable(jar.getManifest())
+                    .map(it -> it.getMainAttributes().getValue(Attributes.Name.CLASS_PATH))
+                    .filter(urls -> urls != null && !urls.isBlank())
+                    .flatMap(urls -> Stream.of(urls.strip().split("\\s+")))
+                    .toList();
+        } catch (IOException _) {
+            return List.of(); // Loading a class from it reports that it is no jar.
         }
     }
 

@@ -16,6 +16,7 @@ import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,20 @@ final class ExpectationChecks extends Checks {
         checkNames("milestone", "expect.sometimes[", vocabulary.sometimes());
         checkNames("goal", "expect.eventually[", vocabulary.eventually());
         checkNeeds();
+        checkThreads();
+    }
+
+    /// Only programs have threads that can fail.
+    private void checkThreads() {
+        if (hasPrograms() || !below("protocol.actors.").isEmpty()) {
+            return;
+        }
+        for (var name : below("expect.")) {
+            if (Arrays.stream(Occurrence.values())
+                    .anyMatch(it -> it.isOfPrograms() && it.label().equals(name.value()))) {
+                problems.add(name.place(), "'%s' needs programs".formatted(name.value()));
+            }
+        }
     }
 
     private void checkNames(String what, String path, Set<String> known) {

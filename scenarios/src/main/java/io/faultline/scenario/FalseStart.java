@@ -7,6 +7,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.Printable;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
@@ -104,7 +105,19 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
                         program(),
                         exit.time(),
                         ((ProgramExited) exit.what()).code(),
-                        said.isEmpty() ? "" : ": " + String.join("; last: ", said));
+                        said.isEmpty() ? "" : ": " + Printable.of(String.join("; last: ", said)));
+    }
+
+    /// An expectation that was missed may have been missed because the program was not there. Only
+    /// a violation that was observed stands.
+    Judgement excuse(Judgement other) {
+        return other.answer() == Answer.VIOLATED && other.witness().isEmpty()
+                ? new Judgement(
+                        other.name(),
+                        other.concern(),
+                        Answer.INCONCLUSIVE,
+                        "not tested, since " + program() + " ended early: " + other.remark())
+                : other;
     }
 
     Judgement judgement() {

@@ -71,7 +71,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                     Invariant.all().stream().map(Invariant::key).collect(Collectors.toSet()),
                     Invariant.promises().stream().map(Invariant::key).collect(Collectors.toSet()),
                     forbidden(),
-                    Diagnosis.all().stream().flatMap(Diagnosis::labels).collect(Collectors.toSet()),
+                    tolerable(),
                     labels(_ -> true),
                     Goal.all().stream().map(Goal::name).collect(Collectors.toSet()),
                     Metric.all().stream().map(Metric::key).collect(Collectors.toSet()),
@@ -90,6 +90,15 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         var labels = new HashSet<>(labels(diagnosis -> diagnosis.concern().isPresent()));
         labels.add(ANYTHING);
         return labels;
+    }
+
+    private static Set<String> tolerable() {
+        return Stream.concat(
+                        Arrays.stream(Occurrence.values())
+                                .filter(Occurrence::isOfPrograms)
+                                .map(Occurrence::label),
+                        Diagnosis.all().stream().flatMap(Diagnosis::labels))
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> labels(Predicate<Diagnosis> which) {
@@ -181,14 +190,15 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         var judgements = new ArrayList<Judgement>();
         var expect = scenario.expect();
         boolean ranPrograms = trace.has(ProgramObserved.class);
-        if (ranPrograms) {
-            FalseStart.in(trace, expect.observed())
-                    .map(FalseStart::judgement)
-                    .ifPresent(judgements::add);
-        }
+        var falseStart =
+                ranPrograms
+                        ? FalseStart.in(trace, expect.observed())
+                        : Optional.<FalseStart>empty();
+        falseStart.map(FalseStart::judgement).ifPresent(judgements::add);
+        var tested = falseStart.map(start -> start.exit().time()).orElse(outcome.clock());
         var decided = new HashSet<String>();
         for (var finding : expect.judge(trace, scenario.phases())) {
-            if (finding.isSettled(outcome.clock())) {
+            if (finding.isSettled(tested)) {
                 decided.add(finding.expected());
             }
             judgements.add(
@@ -220,13 +230,18 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 .forEach(goal -> judgements.add(eventually(goal, trace, history.circumstances())));
         thresholds(measurements, judgements);
         invariants(mandates, judgements);
-        scenario.programs().ifPresent(it -> judgements.addAll(it.assertions().judge(trace)));
-        if (ranPrograms) {
-            StuckThread.in(trace).map(StuckThread::judgement).ifPresent(judgements::add);
+        var asserted =
+                scenario.programs().map(it -> it.assertions().judge(trace)).orElse(List.of());
+        judgements.addAll(asserted);
+        if (ranPrograms || scenario.programs().isPresent()) {
+            judgements.addAll(new ProgramJudge(scenario, trace).judge(isComplete(outcome)));
         }
         judgements.addAll(
                 new BadEnd(scenario, measurements).judge(Finding.grave(findings, outcome.clock())));
-        effects(trace, judgements);
+        effects(trace, outcome, asserted.isEmpty() && isNothingExpected(), judgements);
+        falseStart.ifPresent(start ->
+                judgements.replaceAll(judgement ->
+                        decided.contains(judgement.name()) ? judgement : start.excuse(judgement)));
         completion(outcome, failed, judgements);
         if (!isComplete(outcome)) {
             decided.addAll(failed);
@@ -241,6 +256,9 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     /// What needs a controller that has noticed something does not happen in a run that ends before
     /// one could, and that proves nothing.
     private Judgement never(Occurrence occurrence, Trace trace) {
+        if (occurrence.isOfPrograms()) {
+            return new ProgramJudge(scenario, trace).never(occurrence);
+        }
         var judgement = occurrence.never(trace);
         return judgement.answer() == Answer.HELD && occurrence.takesNotice() && isAnybodyLooking()
                 ? Unnoticed.in(trace)
@@ -468,6 +486,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                                 mandates.trace()));
             }
         }
+        new ProgramJudge(scenario, mandates.trace()).uncaught().ifPresent(breaches::add);
         return Found.of(findings, this::isNamed, breaches, outcome.clock());
     }
 
@@ -492,9 +511,10 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     }
 
     /// A run in which nothing happened that was planned has proved nothing.
-    private void effects(Trace trace, List<Judgement> judgements) {
+    private void effects(
+            Trace trace, Outcome outcome, boolean isNothingExpected, List<Judgement> judgements) {
         int planned = scenario.faults().size() - without.size();
-        if (!hasPartitions() && isNothingExpected()) {
+        if (!hasPartitions() && isNothingExpected) {
             judgements.add(
                     new Judgement(
                             "something is expected of the "
@@ -530,8 +550,12 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                                     + howOften(trace)
                                     + outlasting(trace)
                                             .map(healed -> "; " + lasting(healed))
-                                            .orElse("")));
-        } else if (scenario.script().isEmpty() && isNothingExpected()) {
+                                            .orElse("")
+                                    + (taken < planned && isComplete(outcome)
+                                            ? new IneffectiveFaults(scenario, without, trace)
+                                                    .reasons()
+                                            : "")));
+        } else if (scenario.script().isEmpty() && isNothingExpected) {
             judgements.add(
                     new Judgement(
                             "something was put to the test",

@@ -29,11 +29,16 @@ public record ProgramSettings(
         @Setting("environment variables; it sees no others") Map<String, Literal> environment,
         @Setting("where its classes are, as java takes it; as for all programs if left out")
                 Optional<String> classPath,
-        @Setting("when it starts; with the run if left out") Optional<Duration> starts,
+        @Setting(
+                        "when it starts, counted from the end of the warm-up like the times of"
+                            + " faults; if left out, at the start of the run, before the warm-up")
+                Optional<Duration> starts,
         @Setting(
                         "how long after it has ended by itself it is started again; if left out, it"
                                 + " is not")
-                Optional<Duration> restartAfter) {
+                Optional<Duration> restartAfter,
+        @Setting("whether its assert statements are executed; as for all programs if left out")
+                Optional<Boolean> enableAssertions) {
 
     public ProgramSettings {
         arguments = List.copyOf(arguments);
@@ -60,7 +65,8 @@ public record ProgramSettings(
                 with(other.environment, environment),
                 classPath.or(other::classPath),
                 starts.or(other::starts),
-                restartAfter.or(other::restartAfter));
+                restartAfter.or(other::restartAfter),
+                enableAssertions.or(other::enableAssertions));
     }
 
     private static Map<String, Literal> with(Map<String, Literal> some, Map<String, Literal> more) {

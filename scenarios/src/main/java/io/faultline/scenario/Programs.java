@@ -43,6 +43,10 @@ public record Programs(
                                     + " make it longer",
                         byDefault = "0ms")
                 Duration stepsTake,
+        @Setting(
+                        "whether assert statements are executed, as with java -ea; a failed one is"
+                                + " a violation. They are not if left out")
+                Optional<Boolean> enableAssertions,
         @Others @Setting("a program, by the name of its machine")
                 Map<String, ProgramSettings> programs) {
 
@@ -76,15 +80,12 @@ public record Programs(
     }
 
     /// The parts of the system that they are, each with a new folder.
-    ///
-    /// @param warmup how long it is from the beginning of the run to the time from which the
-    ///   scenario counts
-    List<Part> parts(Duration warmup) {
+    List<Part> parts(Phases phases) {
         ProgramFolders.clear();
-        return programs.keySet().stream().map(name -> part(name, warmup)).toList();
+        return programs.keySet().stream().map(name -> part(name, phases)).toList();
     }
 
-    private Part part(String name, Duration warmup) {
+    private Part part(String name, Phases phases) {
         var settings = whole(name);
         var places = places(settings);
         return new Command(
@@ -93,22 +94,40 @@ public record Programs(
                         settings.main().orElseThrow(),
                         settings.arguments().stream().map(Literal::text).toList(),
                         texts(settings.properties()),
-                        environment(settings, places),
+                        texts(settings.environment()),
                         Optional.of(ProgramFolders.make(name, settings.files())),
-                        settings.starts().map(warmup::plus).orElse(Duration.ZERO),
+                        settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
                         settings.restartAfter(),
                         interruptEvery.orElse(0),
-                        stepsTake)
+                        stepsTake,
+                        enablesAssertions(settings),
+                        Optional.of(Duration.ofNanos(phases.end().nanos())))
                 .named(name);
     }
 
-    /// What it is given, and where the Antithesis SDK is to write, if it has that.
-    private static Map<String, String> environment(ProgramSettings settings, List<Path> places) {
-        var environment = texts(settings.environment());
-        if (AssertionCalls.areIn(places)) {
-            environment.putIfAbsent("ANTITHESIS_SDK_LOCAL_OUTPUT", "/dev/stderr");
-        }
-        return environment;
+    private boolean enablesAssertions(ProgramSettings settings) {
+        return settings.enableAssertions().or(this::enableAssertions).orElse(false);
+    }
+
+    /// Whether any program executes its `assert` statements.
+    boolean hasAssertionsEnabled() {
+        return programs.keySet().stream().map(this::whole).anyMatch(this::enablesAssertions);
+    }
+
+    /// Why a program is not due before the end of the run, if it is not.
+    public Optional<String> lateStart(String name, Phases phases) {
+        return whole(name)
+                .starts()
+                .map(phases::at)
+                .filter(due -> !due.isBefore(phases.end()))
+                .map(due ->
+                        "it would start at %s%s, but the run ends at %s"
+                                .formatted(
+                                        due,
+                                        phases.warmup().isZero()
+                                                ? ""
+                                                : " ('starts' counts from the end of the warm-up)",
+                                        phases.end()));
     }
 
     /// Why libraries are not there, if any is not.
@@ -141,16 +160,10 @@ public record Programs(
     }
 
     /// The assertions in their code.
-    Assertions assertions() {
+    public Assertions assertions() {
         var ready = ready();
-        var places =
-                ready.programs.values().stream()
-                        .map(ready::places)
-                        .filter(AssertionCalls::areIn)
-                        .flatMap(List::stream)
-                        .distinct()
-                        .toList();
-        return new Assertions(AssertionCalls.in(places));
+        return AssertionCalls.in(
+                ready.programs.values().stream().map(ready::places).map(ClassPath::new).toList());
     }
 
     private static Map<String, String> texts(Map<String, Literal> values) {
@@ -192,7 +205,34 @@ public record Programs(
                 List.of(),
                 interruptEvery,
                 stepsTake,
+                enableAssertions,
                 ready);
+    }
+
+    /// The class path that the scenario or the command line gives a program; empty if neither does.
+    private String given(ProgramSettings settings) {
+        return settings.classPath()
+                .or(this::common)
+                .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
+    }
+
+    /// The jars, sources and files that they are started from.
+    Stream<ProgramInput> inputs() {
+        return programs.keySet().stream().flatMap(this::inputs);
+    }
+
+    private Stream<ProgramInput> inputs(String name) {
+        var settings = whole(name);
+        var classPath = given(settings);
+        return Stream.of(
+                        source(name).stream()
+                                .flatMap(it ->
+                                        new SourceFile(Path.of(it), classPath).used().stream())
+                                .map(file -> new ProgramInput("sources", file)),
+                        ProgramInput.classes(ClassPath.of(classPath, "classPath").places()),
+                        settings.files().flatMap(ProgramFiles::folder).stream()
+                                .map(it -> new ProgramInput("files of " + name, Path.of(it))))
+                .flatMap(inputs -> inputs);
     }
 
     private ProgramSettings compiled(String name) {
@@ -201,11 +241,7 @@ public record Programs(
         if (source.isEmpty()) {
             return settings;
         }
-        var known =
-                settings.classPath()
-                        .or(this::common)
-                        .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
-        var compiled = new SourceFile(Path.of(source.get()), known).compile();
+        var compiled = new SourceFile(Path.of(source.get()), given(settings)).compile();
         return Changed.in(
                 settings,
                 "main",

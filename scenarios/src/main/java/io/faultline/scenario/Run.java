@@ -338,7 +338,7 @@ public record Run(Result result, Remains remains) {
     private static World prepare(Scenario scenario, Alteration alteration, List<Reroll> rerolls) {
         var parts = new ArrayList<>(scenario.protocol().parts());
         scenario.programs()
-                .ifPresent(programs -> parts.addAll(programs.parts(scenario.phases().warmup())));
+                .ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
         scenario.roles().ifPresent(parts::add);
         var world =
                 new World(

@@ -128,6 +128,8 @@ public record Timing(
         var now = Duration.ofNanos(Kronos.currentTime());
         var end = Duration.ofNanos(phases.end().nanos());
         var at = phases.warmup().plus(begin);
-        fault.strike(at.minus(now), length.filter(l -> at.plus(l).compareTo(end) <= 0));
+        // A thread of a program is observed at the start of its step, and may have worked since.
+        var wait = at.compareTo(now) < 0 ? Duration.ZERO : at.minus(now);
+        fault.strike(wait, length.filter(l -> at.plus(l).compareTo(end) <= 0));
     }
 }

@@ -15,8 +15,6 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
-import io.faultline.model.observation.ProgramObserved.ThreadFreed;
-import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -86,7 +84,7 @@ public record Roles(@Others @Setting("a role, by its name") Map<String, RoleRule
                 case PortOpened(var port) -> shown(name).ports.add(port);
                 case PortClosed(var port) -> shown(name).ports.remove(port);
                 case Printed(var line, _) -> speeches.forEach(it -> hear(line, it, name));
-                case ThreadStuck _, ThreadFreed _ -> {}
+                default -> {}
             }
         }
 

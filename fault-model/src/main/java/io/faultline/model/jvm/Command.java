@@ -24,6 +24,8 @@ import java.util.Optional;
 /// @param interruptEvery how many steps of its code a thread makes on average until the seed
 ///   interrupts it; 0 if it never does
 /// @param stepsTake how long a thread works each time until it waits, one thread after the other
+/// @param enableAssertions whether its `assert` statements are executed
+/// @param runEnds when the run ends, if that is known: its threads are checked a last time then
 public record Command(
         NodeId node,
         List<Path> classPath,
@@ -35,7 +37,9 @@ public record Command(
         Duration starts,
         Optional<Duration> restartAfter,
         int interruptEvery,
-        Duration stepsTake)
+        Duration stepsTake,
+        boolean enableAssertions,
+        Optional<Duration> runEnds)
         implements OwnActor {
 
     public Command {
@@ -46,6 +50,35 @@ public record Command(
         if (stepsTake.isNegative()) {
             throw new IllegalArgumentException("steps cannot take " + stepsTake);
         }
+    }
+
+    /// One without assertions, in a run whose end is not known.
+    public Command(
+            NodeId node,
+            List<Path> classPath,
+            String main,
+            List<String> arguments,
+            Map<String, String> properties,
+            Map<String, String> environment,
+            Optional<Path> folder,
+            Duration starts,
+            Optional<Duration> restartAfter,
+            int interruptEvery,
+            Duration stepsTake) {
+        this(
+                node,
+                classPath,
+                main,
+                arguments,
+                properties,
+                environment,
+                folder,
+                starts,
+                restartAfter,
+                interruptEvery,
+                stepsTake,
+                false,
+                Optional.empty());
     }
 
     /// One whose threads the seed never interrupts, and whose steps take no time.

@@ -9,7 +9,9 @@ import io.faultline.model.Turn;
 import io.faultline.model.World;
 import io.faultline.model.network.Message;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.socket.NameService;
@@ -33,6 +35,7 @@ class JavaProcess extends Guest {
     private Jvm jvm;
     private int starts;
     private Set<String> stuck = Set.of();
+    private boolean hangs;
 
     JavaProcess(String name, World world, Command command) {
         super(name, world.node(command.node()));
@@ -43,6 +46,10 @@ class JavaProcess extends Guest {
     @Override
     public void start() {
         startIn(untilFirstStart());
+        command.runEnds()
+                .map(end -> end.toNanos() - Kronos.currentTime())
+                .ifPresent(left ->
+                        Kronos.after(left, Turn.SAMPLING.ofNobody(), () -> this.checkWaits()));
     }
 
     private long untilFirstStart() {
@@ -64,6 +71,7 @@ class JavaProcess extends Guest {
             disk = new ProgramDisk(this, command.folder().orElseThrow(), network.hosts());
         }
         Kronos.observe(new ProgramStarted(++starts));
+        hangs = false;
         var loader = new ProgramLoader(command);
         jvm =
                 Jvm.start(
@@ -83,8 +91,35 @@ class JavaProcess extends Guest {
         if (!jvm.isOver()) {
             var found = host().isPaused() ? new TreeMap<String, String>() : jvm.stuckThreads();
             observeStuck(found);
+            observeWaits();
             lookLater(jvm);
         }
+    }
+
+    /// Observes lock cycles and a hang at the end of the run.
+    public void checkWaits() {
+        if (!isAtRest()) {
+            observeWaits();
+        }
+    }
+
+    @NonEvent
+    private void observeWaits() {
+        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
+        if (!hangs) {
+            var hang = jvm.hang();
+            hangs = hang.isPresent();
+            hang.ifPresent(why -> Kronos.observe(new ProgramHung(why)));
+        }
+    }
+
+    private static ThreadDeadlock observation(Jvm.Deadlock cycle) {
+        return new ThreadDeadlock(cycle.threads(), cycle.stacks());
+    }
+
+    /// Observes a lock cycle that the program had when a fault ended it.
+    public void hadDeadlock(Jvm.Deadlock cycle) {
+        Kronos.observe(observation(cycle));
     }
 
     @NonEvent
@@ -101,6 +136,7 @@ class JavaProcess extends Guest {
     }
 
     private void ended(int code) {
+        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
         jvm.kill(); // Nothing of it is left.
         printed.end();
         Kronos.observe(new ProgramExited(code));
@@ -142,6 +178,11 @@ class JavaProcess extends Guest {
     public void nodeCrashed() {
         if (!host().hasPower()) {
             network.powerOff(); // Before sockets are closed, since no message says so.
+        }
+        if (!isAtRest()) {
+            for (var cycle : jvm.newDeadlocks()) {
+                this.hadDeadlock(cycle); // An event, so that it is observed in the program's name.
+            }
         }
         if (jvm != null) {
             jvm.kill();

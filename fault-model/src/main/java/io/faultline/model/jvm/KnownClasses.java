@@ -35,6 +35,7 @@ final class KnownClasses {
 
     private final URLClassLoader files;
     private final Redirect redirect;
+    private final boolean enableAssertions;
     private final UnaryOperator<URL> seen;
     private final Map<String, Changed> classes = new ConcurrentHashMap<>();
     private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
@@ -53,7 +54,9 @@ final class KnownClasses {
     record Changed(
             byte[] bytes, CodeSource source, Optional<Manifest> manifest, Optional<Edition> file) {}
 
-    private KnownClasses(URL[] places, Redirect redirect, UnaryOperator<URL> seen) {
+    private KnownClasses(
+            URL[] places, Redirect redirect, boolean enableAssertions, UnaryOperator<URL> seen) {
+        this.enableAssertions = enableAssertions;
         this.files = new URLClassLoader(places, null);
         this.redirect = redirect;
         this.seen = seen;
@@ -73,15 +76,20 @@ final class KnownClasses {
 
     /// @param kind who loads them
     /// @param redirect how they are changed for it
+    /// @param enableAssertions whether their `assert` statements are executed
     /// @param seen the address that it is told of a file
     static KnownClasses of(
-            URL[] places, String kind, Supplier<Redirect> redirect, UnaryOperator<URL> seen) {
+            URL[] places,
+            String kind,
+            Supplier<Redirect> redirect,
+            boolean enableAssertions,
+            UnaryOperator<URL> seen) {
         return ALL.compute(
-                Arrays.toString(places) + kind,
+                Arrays.toString(places) + kind + (enableAssertions ? " -ea" : ""),
                 (_, known) ->
                         known != null && known.jars.stream().allMatch(Edition::isCurrent)
                                 ? known
-                                : new KnownClasses(places, redirect.get(), seen));
+                                : new KnownClasses(places, redirect.get(), enableAssertions, seen));
     }
 
     /// The calling program stands still meanwhile, and none of this is a part of it.
@@ -146,7 +154,8 @@ final class KnownClasses {
         }
     }
 
-    private byte[] change(byte[] type) {
+    private byte[] change(byte[] original) {
+        var type = enableAssertions ? AssertStatements.enabledIn(original) : original;
         return redirect.apply(ClassFile.of().parse(type), Replacements.PROGRAMS).orElse(type);
     }
 

@@ -10,6 +10,9 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -38,6 +41,8 @@ public final class NodePlatform implements Platform {
     private final boolean isSlowed;
     private final RandomStream chance;
     private final RandomStream order;
+    private final LineBuffer sdk =
+            new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)));
 
     /// For a program that changes no files.
     ///
@@ -232,7 +237,31 @@ public final class NodePlatform implements Platform {
 
     @Override
     public void print(byte[] text, boolean isError) {
-        printed.accept(text, isError);
+        observing(() -> printed.accept(text, isError));
+    }
+
+    @Override
+    public void sdkOutput(byte[] text) {
+        observing(() -> sdk.add(text));
+    }
+
+    @Override
+    public void failed(String thread, String exception, String stack, boolean isAssertion) {
+        observing(() ->
+                Kronos.observe(
+                        isAssertion
+                                ? new AssertionFailed(thread, exception, stack)
+                                : new UncaughtException(thread, exception, stack)));
+    }
+
+    /// Listeners of the trace run inside the program's call. Their exceptions must end the run: a
+    /// logging library would swallow them.
+    private void observing(Runnable observe) {
+        try {
+            observe.run();
+        } catch (RuntimeException e) {
+            Simulation.current("a program").post(new Refused(guest, e));
+        }
     }
 
     @Override
@@ -243,9 +272,9 @@ public final class NodePlatform implements Platform {
     /// The event that ends the run.
     private static final class Refused extends PostedEvent {
         private final Guest guest;
-        private final Refusal refusal;
+        private final RuntimeException refusal;
 
-        Refused(Guest guest, Refusal refusal) {
+        Refused(Guest guest, RuntimeException refusal) {
             this.guest = guest;
             this.refusal = refusal;
         }

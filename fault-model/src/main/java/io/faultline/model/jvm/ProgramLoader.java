@@ -44,6 +44,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                                         new Natives(),
                                         isInterruptible,
                                         (_, _) -> false),
+                        command.enableAssertions(),
                         hasFolder ? libraries::seen : UnaryOperator.identity());
     }
 
@@ -59,6 +60,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                         getURLs(),
                         " of an actor",
                         () -> new Redirect(REPLACEMENTS, new Natives(), false, more),
+                        false,
                         UnaryOperator.identity());
     }
 

@@ -40,6 +40,34 @@ public sealed interface ProgramObserved extends OfPart {
     @Sentence(about = TRUTH, value = "gets on again with thread '{thread}'")
     record ThreadFreed(String thread) implements ProgramObserved {}
 
+    @Definition(
+            "thread `thread` of a program has not caught `exception`, whose stack trace is `stack`")
+    @Sentence(about = TRUTH, value = "has an uncaught exception in thread '{thread}': {exception}")
+    record UncaughtException(String thread, String exception, String stack)
+            implements ProgramObserved {}
+
+    @Definition(
+            "an `assert` statement has failed in thread `thread` of a program, or the thread has"
+                    + " not caught an `AssertionError`; `stack` is the stack trace of `exception`")
+    @Sentence(about = TRUTH, value = "fails an assertion in thread '{thread}': {exception}")
+    record AssertionFailed(String thread, String exception, String stack)
+            implements ProgramObserved {}
+
+    @Definition(
+            "the threads `threads` of a program wait for each other's locks without a timeout;"
+                    + " `stacks` has their stack traces")
+    @Sentence(about = TRUTH, value = "has a lock cycle between the threads {threads}")
+    record ThreadDeadlock(String threads, String stacks) implements ProgramObserved {}
+
+    @Definition(
+            "no thread of a program can ever run again: each waits for another one, without a"
+                    + " timeout; `why` says where")
+    @Sentence(about = TRUTH, value = "hangs: no thread can run again, and {why}")
+    record ProgramHung(String why) implements ProgramObserved {}
+
+    @Definition("the Antithesis SDK of a program has written the line of JSON `line`")
+    record AntithesisOutput(String line) implements ProgramObserved {}
+
     @Definition("a program accepts connections to `port` from now on")
     @Sentence(about = TRUTH, value = "listens on port {port}")
     record PortOpened(int port) implements ProgramObserved {}

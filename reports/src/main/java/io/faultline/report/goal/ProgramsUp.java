@@ -9,6 +9,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -26,9 +27,9 @@ import java.util.TreeSet;
 /// then: it need not be the same ones. A program that has ended by itself with exit code 0 was
 /// done.
 @Definition(
-        "each program that ran before the first fault runs, and each port has as many"
-                + " listeners as then. Programs that ended with exit code 0 were done. Needs"
-                + " `within` in a time")
+        "each program that ran before the first fault runs, and each port has as many listeners as"
+            + " then. Programs that ended with exit code 0 were done; one whose threads can never"
+            + " run again is not up. Needs `within` in a time")
 public record ProgramsUp() implements Goal {
 
     /// From here on the system chooses ports, so one is as good as another.
@@ -64,6 +65,7 @@ public record ProgramsUp() implements Goal {
     private static final class State {
         private final SortedMap<String, SortedSet<Integer>> running = new TreeMap<>();
         private final SortedMap<String, Integer> exited = new TreeMap<>();
+        private final SortedMap<String, String> hung = new TreeMap<>();
         private Optional<SortedMap<String, SortedSet<Integer>>> before = Optional.empty();
 
         void see(Trace.Entry entry) {
@@ -80,7 +82,9 @@ public record ProgramsUp() implements Goal {
                 case ProgramStarted _ -> {
                     running.put(name, new TreeSet<>());
                     exited.remove(name);
+                    hung.remove(name);
                 }
+                case ProgramHung(var why) -> hung.put(name, why);
                 case ProgramExited(var code) -> {
                     running.remove(name);
                     exited.put(name, code);
@@ -115,6 +119,8 @@ public record ProgramsUp() implements Goal {
                     lacking.add(name + " has ended with exit code " + exited.get(name));
                 } else if (!running.containsKey(name)) {
                     lacking.add(name + " does not run");
+                } else if (hung.containsKey(name)) {
+                    lacking.add(name + " hangs: no thread can run again, and " + hung.get(name));
                 }
             }
             var now = listeners(running);

@@ -1,6 +1,7 @@
 package io.faultline.report.verdict;
 
 import io.faultline.report.Json;
+import io.faultline.report.Printable;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -92,6 +93,6 @@ public record Assertion(Demand demand, String message) {
     /// As in `always "the balance is positive"`.
     @Override
     public String toString() {
-        return demand + " \"" + message + '"';
+        return demand + " \"" + Printable.of(message) + '"';
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.report.verdict;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Quantity;
 
@@ -10,16 +11,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Judges a run by the assertions in the code of its programs.
 ///
 /// @param known those that are in the code, whether they are reached or not
-public record Assertions(List<Assertion> known) {
+/// @param unnamed the calls in the code whose message is computed at run time
+public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
 
     private static final String NAME = "assertions";
 
     public Assertions {
         known = List.copyOf(known);
+        unnamed = List.copyOf(unnamed);
+    }
+
+    /// Assertions whose messages are all constants.
+    public Assertions(List<Assertion> known) {
+        this(known, List.of());
+    }
+
+    /// A call whose message is not a constant.
+    ///
+    /// @param place its source file and line
+    public record Unnamed(Demand demand, String place) {
+        @Override
+        public String toString() {
+            return demand + " at " + place;
+        }
     }
 
     /// When an assertion was reached.
@@ -34,22 +54,29 @@ public record Assertions(List<Assertion> known) {
                 failed = failed == null ? entry : failed;
             }
         }
+
+        boolean satisfies(Demand demand) {
+            return held != null || failed != null && demand.holdsEachTime();
+        }
     }
 
     /// What became of those that do not hold, one by one, and of the others together; nothing if
     /// there are none.
     public List<Judgement> judge(Trace trace) {
-        var records = new LinkedHashMap<Assertion, Record>();
-        known.forEach(assertion -> records.put(assertion, new Record()));
-        for (var entry : trace.only(Printed.class)) {
-            Assertion.in(((Printed) entry.what()).line())
-                    .ifPresent(reached ->
-                            records.computeIfAbsent(reached.assertion(), _ -> new Record())
-                                    .add(entry, reached.condition()));
-        }
+        var records = records(trace);
         var judgements = new ArrayList<Judgement>();
         records.entrySet().stream().flatMap(it -> complaint(it).stream()).forEach(judgements::add);
         int holding = records.size() - judgements.size();
+        for (var call : unnamed) {
+            if (call.demand.mustBeReached() && !mayBeReached(call, records)) {
+                judgements.add(
+                        new Judgement(
+                                call.toString(),
+                                Concern.COVERAGE,
+                                Answer.INCONCLUSIVE,
+                                "its message is not a constant, and no program reached it"));
+            }
+        }
         if (holding > 0) {
             judgements.add(
                     new Judgement(
@@ -59,6 +86,47 @@ public record Assertions(List<Assertion> known) {
                             Quantity.count(holding, "assertion") + " in the code of programs"));
         }
         return judgements;
+    }
+
+    /// For each assertion that some run of a search must satisfy, by the name of its judgement,
+    /// whether this run did.
+    public SortedMap<String, Boolean> coverage(Trace trace) {
+        var records = records(trace);
+        var coverage = new TreeMap<String, Boolean>();
+        records.forEach((assertion, record) -> {
+            if (assertion.demand().mustBeReached()) {
+                coverage.put(assertion.toString(), record.satisfies(assertion.demand()));
+            }
+        });
+        unnamed.stream()
+                .filter(call -> call.demand.mustBeReached())
+                .forEach(call -> coverage.put(call.toString(), mayBeReached(call, records)));
+        return coverage;
+    }
+
+    /// The SDK does not report where a call is. So calls with computed messages count as reached
+    /// only if there are at least as many messages of their kind that the code does not contain.
+    private boolean mayBeReached(Unnamed call, Map<Assertion, Record> records) {
+        return records.keySet().stream()
+                        .filter(it -> it.demand() == call.demand && !known.contains(it))
+                        .count()
+                >= unnamed.stream().filter(it -> it.demand == call.demand).count();
+    }
+
+    private Map<Assertion, Record> records(Trace trace) {
+        var records = new LinkedHashMap<Assertion, Record>();
+        known.forEach(assertion -> records.put(assertion, new Record()));
+        for (var entry : trace.only(AntithesisOutput.class, Printed.class)) {
+            var line =
+                    entry.what() instanceof AntithesisOutput output
+                            ? output.line()
+                            : ((Printed) entry.what()).line();
+            Assertion.in(line)
+                    .ifPresent(reached ->
+                            records.computeIfAbsent(reached.assertion(), _ -> new Record())
+                                    .add(entry, reached.condition()));
+        }
+        return records;
     }
 
     private static Optional<Judgement> complaint(Map.Entry<Assertion, Record> assertion) {

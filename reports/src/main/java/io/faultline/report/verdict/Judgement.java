@@ -1,8 +1,8 @@
 package io.faultline.report.verdict;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.report.Printable;
 
-import java.util.Objects;
 import java.util.OptionalInt;
 
 /// What became of one expectation.
@@ -23,8 +23,8 @@ public record Judgement(
     }
 
     public Judgement {
-        Objects.requireNonNull(name);
-        Objects.requireNonNull(finding);
+        name = Printable.of(name);
+        finding = Printable.of(finding);
         boolean isAboutTheRun = concern == Concern.COVERAGE || concern == Concern.COMPLETION;
         if (isAboutTheRun && answer == Answer.VIOLATED) {
             throw new IllegalArgumentException(

@@ -8,6 +8,7 @@ import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.report.Narration;
 import io.faultline.report.course.Authority;
 
@@ -45,7 +46,14 @@ public enum Occurrence {
     @Definition("a message was lost")
     MESSAGE_LOST(Observed.MessageDropped.class, _ -> true),
     @Definition("a heartbeat came from a partition that was taken to be down")
-    LATE_HEARTBEAT(Observed.LateHeartbeat.class, _ -> true);
+    LATE_HEARTBEAT(Observed.LateHeartbeat.class, _ -> true),
+    @Definition("a thread of a program did not catch an exception")
+    UNCAUGHT_EXCEPTION(ProgramObserved.UncaughtException.class, _ -> true),
+    @Definition("an assertion of a program failed; a violation unless the scenario names it")
+    ASSERTION_FAILED(ProgramObserved.AssertionFailed.class, _ -> true),
+    @Definition(
+            "threads of a program formed a lock cycle; a violation unless the scenario names it")
+    THREAD_DEADLOCK(ProgramObserved.ThreadDeadlock.class, _ -> true);
 
     private final Class<?> kind;
     private final Predicate<Object> is;
@@ -74,8 +82,13 @@ public enum Occurrence {
     public boolean takesNotice() {
         return switch (this) {
             case ROUND_COMPLETED, ROUND_BROKEN, MESSAGE_LOST, LATE_HEARTBEAT -> false;
-            default -> true;
+            default -> !isOfPrograms();
         };
+    }
+
+    /// Whether it happens to the threads of programs.
+    public boolean isOfPrograms() {
+        return ProgramObserved.class.isAssignableFrom(kind);
     }
 
     /// Judges a run in which it must not come to pass.
@@ -101,10 +114,11 @@ public enum Occurrence {
                         .orElse("it did not happen, so the run did not test it"));
     }
 
-    private static String sentence(Trace.Entry entry) {
-        return Narration.of(entry.what())
-                .map(Narration::text)
-                .orElseGet(() -> entry.what().toString());
+    private String sentence(Trace.Entry entry) {
+        return (isOfPrograms() ? entry.actor() + " " : "")
+                + Narration.of(entry.what())
+                        .map(Narration::text)
+                        .orElseGet(() -> entry.what().toString());
     }
 
     private Optional<Trace.Entry> first(Trace trace) {

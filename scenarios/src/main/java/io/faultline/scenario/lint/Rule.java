@@ -37,6 +37,7 @@ public sealed interface Rule
                 QuorumLostForGood,
                 MajorityLostForGood,
                 TimeoutChangedInPart,
+                StartsAfterEnd,
                 WithoutEffect {
 
     Comparator<Contradiction> BY_PLACE =

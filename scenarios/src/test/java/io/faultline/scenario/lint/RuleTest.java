@@ -350,7 +350,11 @@ class RuleTest {
 
     @Test
     void everyRuleHasTwins() {
-        var tried = Stream.concat(twins().map(Twins::name), Stream.of("without-effect")).toList();
+        var tried =
+                Stream.concat(
+                                twins().map(Twins::name),
+                                Stream.of("without-effect", "starts-after-end"))
+                        .toList();
         assertThat(tried)
                 .containsExactlyInAnyOrderElementsOf(Rule.all().stream().map(Rule::name).toList());
     }

@@ -1,0 +1,45 @@
+package io.faultline.jdk;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Measures how much of a full heap each program holds, by what a collection frees once its threads
+/// and static fields are emptied.
+final class HeapShares {
+
+    private static final Runtime RUNTIME = Runtime.getRuntime();
+
+    private HeapShares() {}
+
+    /// Stops as soon as no other program can hold more, since each collection takes seconds.
+    ///
+    /// @param suspect the machine to begin with
+    static Optional<Jvm.Retained> largest(List<SimulatedJvm> programs, String suspect) {
+        var largest = new Jvm.Retained("", 0);
+        long used = collect();
+        var order =
+                Comparator.comparing(
+                        (SimulatedJvm it) -> !it.platform().hostName().equals(suspect));
+        for (var program : programs.stream().sorted(order).toList()) {
+            if (largest.bytes() >= used) {
+                break;
+            }
+            LeftThreads.destroy(program.waitGraph().threads(), program.loader());
+            Arrays.fill(program.fields(), null);
+            long freed = used - collect();
+            used -= freed;
+            if (freed > largest.bytes()) {
+                largest = new Jvm.Retained(program.platform().hostName(), freed);
+            }
+        }
+        return Optional.of(largest).filter(it -> it.bytes() > RUNTIME.maxMemory() / 10);
+    }
+
+    @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // It is the measurement.
+    private static long collect() {
+        RUNTIME.gc();
+        return RUNTIME.totalMemory() - RUNTIME.freeMemory();
+    }
+}

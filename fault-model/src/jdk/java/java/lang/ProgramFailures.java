@@ -1,0 +1,113 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Reports the uncaught exceptions and the failed assertions of a program to its machine.
+public final class ProgramFailures {
+
+    private static final int MOST_FRAMES = 64;
+    private static final int MOST_CAUSES = 8;
+    private static final int LONGEST_MESSAGE = 2_000;
+
+    /// A frame that a stack overflow has this often is part of the recursion.
+    private static final int RECURSIVE = 8;
+
+    /// What each thread has reported last: handlers pass an exception on to other handlers.
+    private final Map<Long, Throwable> reported = new HashMap<>();
+
+    /// Called when a thread dies, and by pools and libraries whose threads outlive a failed task.
+    @InPlaceOf(Thread.UncaughtExceptionHandler.class)
+    public static void uncaughtException(
+            Thread.UncaughtExceptionHandler handler, Thread thread, Throwable thrown) {
+        if (thread != null && thrown != null) {
+            report(thread, thrown);
+        }
+        handler.uncaughtException(thread, thrown);
+    }
+
+    /// Called by an `assert` statement before it throws, so the failure counts even if a future or
+    /// a framework swallows the error.
+    public static void assertionFailed(AssertionError error) {
+        report(Thread.currentThread(), error);
+    }
+
+    private static void report(Thread thread, Throwable thrown) {
+        var jvm = ProgramThreads.jvm();
+        if (jvm == null
+                || jvm.failures().reported.put(Thread.currentThread().tid, thrown) == thrown) {
+            return;
+        }
+        var name = thread.getName().isEmpty() ? "#" + (int) thread.tid : thread.getName();
+        var exception = describe(thrown);
+        var stack = stack(thrown);
+        ProgramThreads.outside(() -> {
+            jvm.platform().failed(name, exception, stack, thrown instanceof AssertionError);
+            return null;
+        });
+    }
+
+    void forget(Thread terminated) {
+        reported.remove(terminated.tid);
+    }
+
+    private static String describe(Throwable thrown) {
+        try {
+            var text = thrown.toString();
+            return text.length() > LONGEST_MESSAGE
+                    ? text.substring(0, LONGEST_MESSAGE) + " …"
+                    : text;
+        } catch (RuntimeException e) {
+            return thrown.getClass().getName();
+        }
+    }
+
+    private static String stack(Throwable thrown) {
+        var lines = new ArrayList<>(frames(thrown));
+        var cause = thrown.getCause();
+        for (int i = 0; i < MOST_CAUSES && cause != null; i++, cause = cause.getCause()) {
+            lines.add("Caused by: " + describe(cause));
+            lines.addAll(frames(cause));
+        }
+        return String.join("\n", lines);
+    }
+
+    /// Where a stack overflows depends on the JIT compiler, so only the recursion is reported.
+    private static List<String> frames(Throwable thrown) {
+        if (!(thrown instanceof StackOverflowError)) {
+            return frames(thrown.getStackTrace());
+        }
+        var counts = new TreeMap<String, Integer>();
+        for (var frame : thrown.getStackTrace()) {
+            counts.merge("\tat " + frame, 1, Integer::sum);
+        }
+        counts.values().removeIf(count -> count < RECURSIVE);
+        return counts.keySet().stream().limit(MOST_FRAMES).toList();
+    }
+
+    /// The lines of a stack trace, without the frames with which the simulation runs a thread.
+    static List<String> frames(StackTraceElement... stack) {
+        int end = stack.length;
+        while (end > 0 && isBelowProgram(stack[end - 1])) {
+            end--;
+        }
+        return Arrays.stream(stack, 0, end == 0 ? stack.length : end)
+                .filter(frame -> !frame.getClassName().startsWith("java.lang.VirtualThread"))
+                .filter(frame -> !frame.getClassName().startsWith("java.lang.Program"))
+                .limit(MOST_FRAMES)
+                .map(frame -> "\tat " + frame)
+                .toList();
+    }
+
+    private static boolean isBelowProgram(StackTraceElement frame) {
+        return frame.getModuleName() != null
+                || frame.getClassName().startsWith("io.faultline.model.jvm.JavaProcess")
+                || frame.getClassName().equals("io.faultline.model.jvm.MainMethod");
+    }
+}

@@ -1,0 +1,153 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Jvm.Deadlock;
+import io.faultline.jdk.SimulatedJvm;
+
+import jdk.internal.vm.Monitors;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockOwners;
+import java.util.concurrent.locks.LockSupport;
+
+/// The live threads of a program, virtual ones included, and what they wait for. Finds lock cycles,
+/// and programs in which no thread can ever run again.
+public final class WaitGraph {
+
+    private final SortedMap<Long, VirtualThread> live = new TreeMap<>();
+
+    /// The threads of cycles that have been reported.
+    private final Set<Long> deadlocked = new HashSet<>();
+
+    /// A thread starts.
+    @InPlaceOf(VirtualThread.class)
+    public static void externalSubmitRunContinuationOrThrow(VirtualThread thread) {
+        if (thread.scheduler instanceof SimulatedJvm jvm) {
+            jvm.waitGraph().live.put(thread.tid, thread);
+        }
+        thread.externalSubmitRunContinuationOrThrow();
+    }
+
+    /// A thread has terminated.
+    @InPlaceOf(VirtualThread.class)
+    public static void afterDone(VirtualThread thread, boolean notifyContainer) {
+        if (thread.scheduler instanceof SimulatedJvm jvm) {
+            jvm.waitGraph().live.remove(thread.tid);
+            jvm.failures().forget(thread);
+        }
+        thread.afterDone(notifyContainer);
+    }
+
+    /// The live threads, oldest first.
+    public List<Thread> threads() {
+        return List.copyOf(live.values());
+    }
+
+    /// What the oldest thread waits for, if every thread waits without a timeout for another thread
+    /// of the program.
+    public Optional<String> hang() {
+        if (live.isEmpty() || !live.values().stream().allMatch(WaitGraph::needsAnotherThread)) {
+            return Optional.empty();
+        }
+        var first = live.firstEntry().getValue();
+        return Optional.of(
+                "thread '" + first.getName() + "' waits forever at " + StuckThreads.line(first));
+    }
+
+    private static boolean needsAnotherThread(VirtualThread thread) {
+        return switch (thread.state) {
+            case VirtualThread.BLOCKED, VirtualThread.WAIT -> true;
+            case VirtualThread.PARKED -> !waitsForIo(thread);
+            default -> false;
+        };
+    }
+
+    /// Sockets, selectors and the disk park a thread with themselves as the blocker.
+    private static boolean waitsForIo(Thread thread) {
+        var blocker = LockSupport.getBlocker(thread);
+        return blocker != null && blocker.getClass().getPackageName().equals("sun.nio.ch");
+    }
+
+    /// The lock cycles that have formed since the last call. A wait with a timeout is part of none.
+    public List<Deadlock> newDeadlocks() {
+        var owners = owners();
+        var found = new ArrayList<Deadlock>();
+        var visited = new HashSet<>(deadlocked);
+        for (long start : owners.keySet()) {
+            var path = new ArrayList<Long>();
+            Long at = start;
+            while (at != null && visited.add(at)) {
+                path.add(at);
+                at = owners.get(at);
+            }
+            if (path.contains(at)) {
+                var cycle = path.subList(path.indexOf(at), path.size());
+                deadlocked.addAll(cycle);
+                found.add(describe(cycle));
+            }
+        }
+        return found;
+    }
+
+    /// For each thread that waits for a lock, the owner of that lock if it waits for one, too.
+    private SortedMap<Long, Long> owners() {
+        var waiting = live.values().stream().filter(WaitGraph::waitsForLock).toList();
+        var monitors = new HashMap<Long, Monitors>();
+        if (waiting.size() > 1 && waiting.stream().anyMatch(WaitGraph::isBlocked)) {
+            waiting.forEach(thread -> monitors.put(thread.tid, Monitors.of(thread)));
+        }
+        var holders =
+                monitors.entrySet().stream()
+                        .filter(it -> !it.getValue().owned().isEmpty())
+                        .toList();
+        var owners = new TreeMap<Long, Long>();
+        for (var thread : waiting) {
+            if (!isBlocked(thread)) {
+                owners.put(thread.tid, LockOwners.of(thread).tid);
+            } else if (!monitors.isEmpty()) {
+                var wanted = monitors.get(thread.tid).wanted();
+                holders.stream()
+                        .filter(holder -> wanted != null && holder.getValue().owns(wanted))
+                        .map(Map.Entry::getKey)
+                        .findAny()
+                        .ifPresent(owner -> owners.put(thread.tid, owner));
+            }
+        }
+        return owners;
+    }
+
+    private static boolean waitsForLock(VirtualThread thread) {
+        return isBlocked(thread)
+                || thread.state == VirtualThread.PARKED && LockOwners.of(thread) != null;
+    }
+
+    private static boolean isBlocked(VirtualThread thread) {
+        return thread.state == VirtualThread.BLOCKED;
+    }
+
+    private Deadlock describe(List<Long> cycle) {
+        var names = new ArrayList<String>();
+        var stacks = new ArrayList<String>();
+        for (int i = 0; i < cycle.size(); i++) {
+            var thread = live.get(cycle.get(i));
+            var owner = live.get(cycle.get((i + 1) % cycle.size()));
+            names.add("'" + thread.getName() + "'");
+            stacks.add(
+                    "thread '%s' waits for a %s held by '%s'"
+                            .formatted(
+                                    thread.getName(),
+                                    isBlocked(thread) ? "monitor" : "lock",
+                                    owner.getName()));
+            stacks.addAll(ProgramFailures.frames(thread.getStackTrace()));
+        }
+        return new Deadlock(String.join(", ", names), String.join("\n", stacks));
+    }
+}

@@ -1,0 +1,148 @@
+package io.faultline.report;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/// The uncaught exceptions, failed assertions or lock cycles of one program that have the same type
+/// and origin, as the summary, the HTML report and the JSON show them.
+///
+/// @param first the earliest of them
+/// @param threads the thread or threads of the earliest
+/// @param lines its exception and stack trace
+/// @param count how many there are
+record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int count) {
+
+    /// How many frames of each exception or thread the terminal shows.
+    private static final int FRAMES = 5;
+
+    /// How many failures the terminal shows with their frames; further ones take two lines each.
+    private static final int WITH_FRAMES = 5;
+
+    private static final int LISTED = 30;
+
+    /// Those of a run: failed assertions and lock cycles first, then in order of time.
+    static List<ThreadFailure> in(Trace trace) {
+        var groups = new LinkedHashMap<List<String>, ThreadFailure>();
+        for (var entry :
+                trace.only(UncaughtException.class, AssertionFailed.class, ThreadDeadlock.class)) {
+            var failure = of(entry);
+            groups.merge(failure.origin(), failure, (earlier, _) -> earlier.again());
+        }
+        return groups.values().stream()
+                .sorted(Comparator.comparing(ThreadFailure::isUncaught))
+                .toList();
+    }
+
+    private static ThreadFailure of(Trace.Entry entry) {
+        return switch (entry.what()) {
+            case UncaughtException it -> of(entry, it.thread(), it.exception(), it.stack());
+            case AssertionFailed it -> of(entry, it.thread(), it.exception(), it.stack());
+            case ThreadDeadlock it ->
+                    new ThreadFailure(entry, "threads " + it.threads(), lines(it.stacks()), 1);
+            default -> throw new IllegalArgumentException(entry + " is no failure of a thread");
+        };
+    }
+
+    private static ThreadFailure of(
+            Trace.Entry entry, String thread, String exception, String stack) {
+        var lines = lines(Printable.of(exception) + "\n" + stack);
+        return new ThreadFailure(entry, "thread '" + thread + "'", lines, 1);
+    }
+
+    private static List<String> lines(String text) {
+        return text.lines().map(Printable::of).toList();
+    }
+
+    private static boolean isFrame(String line) {
+        return line.startsWith("\tat ");
+    }
+
+    /// The program, the class of the exception and the frames. Messages vary with the data.
+    private List<String> origin() {
+        var origin = new ArrayList<>(List.of(first.actor(), kind()));
+        if (!(first.what() instanceof ThreadDeadlock)) {
+            origin.add(lines.getFirst().split(":", 2)[0]);
+        }
+        lines.stream().filter(ThreadFailure::isFrame).forEach(origin::add);
+        return origin;
+    }
+
+    private ThreadFailure again() {
+        return new ThreadFailure(first, threads, lines, count + 1);
+    }
+
+    boolean isUncaught() {
+        return first.what() instanceof UncaughtException;
+    }
+
+    /// Its name in expectations.
+    private String kind() {
+        return Kind.name(first.what());
+    }
+
+    private String where() {
+        return "in %s, %s, at %s%s"
+                .formatted(
+                        first.actor(),
+                        Printable.of(threads),
+                        Quantity.inMilliseconds(first.time().toString()),
+                        count == 1 ? "" : " (" + Quantity.count(count, "time") + " in all)");
+    }
+
+    /// The lines of the summary about the failures of a run; none if there are none.
+    static List<String> text(List<ThreadFailure> failures) {
+        var text = new ArrayList<String>();
+        for (int i = 0; i < Math.min(failures.size(), LISTED); i++) {
+            var failure = failures.get(i);
+            if (i <= WITH_FRAMES) {
+                text.add("");
+            }
+            text.add("  " + failure.kind() + " " + failure.where());
+            (i < WITH_FRAMES ? failure.shortened() : failure.lines.subList(0, 1))
+                    .forEach(line -> text.add("    " + line.replace("\t", "    ")));
+        }
+        if (failures.size() > WITH_FRAMES) {
+            text.add(
+                    "  report.html and result.json have all %s with their stack traces"
+                            .formatted(Quantity.count(failures.size())));
+        }
+        return text;
+    }
+
+    private List<String> shortened() {
+        var shown = new ArrayList<String>();
+        int frames = 0;
+        for (var line : lines) {
+            frames = isFrame(line) ? frames + 1 : 0;
+            if (frames <= FRAMES + 1) {
+                shown.add(frames <= FRAMES ? line : "\t…");
+            }
+        }
+        return shown;
+    }
+
+    void write(Html html) {
+        html.write(
+                "<div class=\"card finding\"><h3><code>%s</code> %s</h3>\n<pre"
+                        + " style=\"overflow-x:auto\">%s</pre></div>\n",
+                kind(), where(), String.join("\n", lines));
+    }
+
+    JsonObject json() {
+        return new JsonObject()
+                .with("kind", kind())
+                .with("program", first.actor())
+                .with("threads", threads)
+                .with("time", first.time())
+                .with("count", count)
+                .with("stack", lines);
+    }
+}

@@ -1,0 +1,283 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.faultline.kernel.Observation;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/// Uncaught exceptions, failed assertions, lock cycles and hangs of programs.
+class ThreadFailuresTest {
+
+    private static final int SAFETY = 1;
+    private static final int INCONCLUSIVE = 2;
+    private static final int LIVENESS = 3;
+
+    /// Does what its argument says. With `after-crash` as the second one, it does so only when it
+    /// finds the file of an earlier start.
+    static class Service {
+
+        public static void main(String[] args) throws Exception {
+            if (args.length > 1 && Files.notExists(Path.of("started"))) {
+                Files.createFile(Path.of("started"));
+                serve();
+            }
+            switch (args[0]) {
+                case "platform" -> new Thread(Service::fail, "worker").start();
+                case "virtual" -> Thread.ofVirtual().name("worker").start(Service::fail);
+                case "handled" ->
+                        Thread.ofPlatform()
+                                .uncaughtExceptionHandler((_, _) -> {})
+                                .start(Service::fail);
+                case "pool" -> ForkJoinPool.commonPool().execute(Service::fail);
+                case "caught" -> Executors.newSingleThreadExecutor().submit(Service::fail);
+                case "swallowed" -> Executors.newSingleThreadExecutor().submit(() -> check(-1));
+                case "asserting" -> new Thread(() -> check(-1)).start();
+                case "sound" -> check(1);
+                case "probing" -> probe();
+                case "monitors" -> cross(monitor(), monitor());
+                case "locks" -> cross(lock(), lock());
+                case "mixed" -> cross(monitor(), lock());
+                case "timeouts" -> cross(lockWithTimeout(), lockWithTimeout());
+                case "ordered" -> contend(monitor(), lock());
+                case "latch" -> new CountDownLatch(1).await();
+                case "virtual-server" -> Thread.startVirtualThread(Service::serve).join();
+                default -> throw new IllegalArgumentException(args[0]);
+            }
+            serve();
+        }
+
+        private static void serve() {
+            try (var port = new ServerSocket(80)) {
+                port.accept().close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private static void fail() {
+            throw new IllegalStateException("overdrawn", new IOException("no funds"));
+        }
+
+        private static void check(int balance) {
+            assert balance >= 0 : "balance " + balance;
+        }
+
+        private static void probe() {
+            try {
+                assert false;
+            } catch (AssertionError _) {
+                System.out.println("enabled");
+            }
+        }
+
+        private static Consumer<Runnable> monitor() {
+            var monitor = new Object();
+            return task -> {
+                synchronized (monitor) {
+                    task.run();
+                }
+            };
+        }
+
+        private static Consumer<Runnable> lock() {
+            var lock = new ReentrantLock();
+            return task -> {
+                lock.lock();
+                task.run();
+                lock.unlock();
+            };
+        }
+
+        private static Consumer<Runnable> lockWithTimeout() {
+            var lock = new ReentrantLock();
+            return task -> {
+                try {
+                    if (lock.tryLock(1, TimeUnit.HOURS)) {
+                        task.run();
+                    }
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
+                }
+            };
+        }
+
+        private static Runnable both(Consumer<Runnable> outer, Consumer<Runnable> inner) {
+            return () ->
+                    outer.accept(() -> {
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+                        inner.accept(() -> {});
+                    });
+        }
+
+        private static void cross(Consumer<Runnable> one, Consumer<Runnable> other) {
+            new Thread(both(one, other), "debit").start();
+            Thread.ofVirtual().name("credit").start(both(other, one));
+        }
+
+        private static void contend(Consumer<Runnable> one, Consumer<Runnable> other) {
+            for (int i = 0; i < 20; i++) {
+                new Thread(both(one, other)).start();
+            }
+        }
+    }
+
+    /// One program for each behaviour, named after it.
+    private static Sketch services(String... behaviours) {
+        var sketch = Scenario.v2("threads").chaos("2s").quiet("1s");
+        for (var name : behaviours) {
+            sketch =
+                    sketch.with("programs." + name + ".main", (Object) Service.class.getName())
+                            .with("programs." + name + ".arguments", "[" + name + "]");
+        }
+        return sketch.eventually("programs-up", "500ms");
+    }
+
+    /// A program that misbehaves only after it has been restarted.
+    private static Sketch afterCrash(String behaviour) {
+        return services(behaviour)
+                .with("programs.enableAssertions", "true")
+                .with("programs." + behaviour + ".arguments", "[" + behaviour + ", after-crash]")
+                .chaos("45s")
+                .fault("{ at: 40s, for: 1s, crash: { nodes: [" + behaviour + "] } }");
+    }
+
+    private static List<String> programsWith(Class<? extends Observation> kind, Run run) {
+        return run.result().trace().stream()
+                .filter(entry -> kind.isInstance(entry.what()))
+                .map(entry -> entry.actor())
+                .sorted()
+                .toList();
+    }
+
+    private static int exitCode(Sketch sketch) {
+        return sketch.run().result().verdict().exitCode();
+    }
+
+    @Test
+    void everyUncaughtExceptionIsObservedOnceWhateverThreadOrHandlerItHas() {
+        var run = services("platform", "virtual", "handled", "pool", "caught").run();
+        assertThat(programsWith(UncaughtException.class, run))
+                .containsExactly("handled", "platform", "pool", "virtual");
+    }
+
+    @Test
+    void theSummaryShowsAnUncaughtExceptionWithItsStackAndTheExpectationThatForbidsIt() {
+        assertThat(services("platform").run().summary())
+                .startsWith("HELD  threads: 1 uncaught exception")
+                .contains("never: [uncaught-exception]")
+                .contains("uncaught-exception in platform, thread 'worker'")
+                .contains("java.lang.IllegalStateException: overdrawn")
+                .contains("ThreadFailuresTest$Service.fail(ThreadFailuresTest.java:")
+                .contains("Caused by: java.io.IOException: no funds");
+    }
+
+    @Test
+    void aScenarioCanForbidUncaughtExceptions() {
+        assertThat(exitCode(afterCrash("platform").never("uncaught-exception"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("platform").never("anything"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("caught").never("uncaught-exception"))).isZero();
+    }
+
+    @Test
+    void aFailedAssertionIsObservedEvenIfAFutureSwallowsIt() {
+        var run =
+                services("swallowed", "asserting", "sound", "probing")
+                        .with("programs.enableAssertions", "true")
+                        .observed("{ by: probing, printed: { line: enabled } }")
+                        .tolerates("assertion-failed")
+                        .run()
+                        .mustHold();
+        assertThat(programsWith(AssertionFailed.class, run))
+                .containsExactly("asserting", "swallowed");
+        assertThat(programsWith(UncaughtException.class, run)).isEmpty();
+    }
+
+    @Test
+    void aFailedAssertionIsAViolation() {
+        assertThat(exitCode(afterCrash("swallowed"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("sound"))).isZero();
+    }
+
+    @Test
+    void eachProgramCanEnableAssertionsForItself() {
+        var run =
+                services("swallowed", "asserting")
+                        .with("programs.asserting.enableAssertions", "true")
+                        .run();
+        assertThat(programsWith(AssertionFailed.class, run)).containsExactly("asserting");
+    }
+
+    @Test
+    void forbiddingFailedAssertionsIsInconclusiveWhileTheyAreDisabled() {
+        assertThat(exitCode(services("asserting").never("assertion-failed")))
+                .isEqualTo(INCONCLUSIVE);
+    }
+
+    @Test
+    void aCycleOfMonitorsOrLocksIsObservedAndContentionIsNot() {
+        var run = services("monitors", "locks", "mixed", "timeouts", "ordered").run();
+        assertThat(programsWith(ThreadDeadlock.class, run))
+                .containsExactly("locks", "mixed", "monitors");
+        assertThat(run.summary())
+                .contains("thread 'debit' waits for a monitor held by 'credit'")
+                .contains("thread 'credit' waits for a lock held by 'debit'");
+    }
+
+    @Test
+    void aLockCycleIsAViolation() {
+        assertThat(exitCode(afterCrash("monitors"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("ordered"))).isZero();
+    }
+
+    @Test
+    void aCrashDoesNotHideALockCycle() {
+        var run = services("monitors").fault("{ at: 1s, crash: { nodes: [monitors] } }").run();
+        assertThat(programsWith(ThreadDeadlock.class, run)).containsExactly("monitors");
+    }
+
+    @Test
+    void aProgramWhoseThreadsCanNeverRunAgainIsNotUp() {
+        var run = services("latch", "virtual-server", "sound").run();
+        assertThat(programsWith(ProgramHung.class, run)).containsExactly("latch");
+        assertThat(run.result().verdict().exitCode()).isEqualTo(LIVENESS);
+        assertThat(run.summary()).contains("latch hangs: no thread can run again");
+    }
+
+    @Test
+    void aServerThatWaitsForConnectionsAfterACrashIsUp() {
+        assertThat(exitCode(afterCrash("virtual-server"))).isZero();
+        assertThat(exitCode(afterCrash("latch"))).isEqualTo(LIVENESS);
+    }
+
+    @Test
+    void aModelCannotForbidWhatOnlyProgramsDo() {
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() ->
+                        Scenario.v2("model")
+                                .partitions(3)
+                                .chaos("1s")
+                                .never("thread-deadlock")
+                                .scenario())
+                .withMessageContaining("'thread-deadlock' needs programs");
+    }
+}
