@@ -47,7 +47,7 @@ final class MemoryWatch implements Consumer<Trace.Entry> {
 
     @Override
     public void accept(Trace.Entry entry) {
-        if (entry.index() % PERIOD == 0 && OLD.filter(MemoryWatch::isFull).isPresent()) {
+        if (entry.index() % PERIOD == 0 && isFull()) {
             isShort = true;
             simulation.stop();
         }
@@ -61,20 +61,30 @@ final class MemoryWatch implements Consumer<Trace.Entry> {
     }
 
     /// How many bytes of memory there are, if they were full.
-    Optional<Long> exhausted() {
-        return isShort ? Optional.of(Runtime.getRuntime().maxMemory()) : Optional.empty();
+    Optional<Remains.Shortage> exhausted() {
+        return isShort
+                ? Optional.of(
+                        new Remains.Shortage(Runtime.getRuntime().maxMemory(), Optional.empty()))
+                : Optional.empty();
     }
 
     /// Has the judgements on a run that memory ended begin with that, and with the remedy.
-    ///
-    /// @param memory how many bytes there were
     static void explain(
-            List<Judgement> judgements, Outcome outcome, Scenario scenario, long memory) {
+            List<Judgement> judgements,
+            Outcome outcome,
+            Scenario scenario,
+            Remains.Shortage shortage) {
+        long memory = shortage.heap();
         double done =
                 Math.max(
                         (double) outcome.clock().nanos() / scenario.phases().end().nanos(),
                         (double) outcome.events() / scenario.limits().events());
         long needed = (long) Math.ceil(memory / done / GIGABYTE);
+        var remedy =
+                shortage.cause()
+                        .map(cause ->
+                                "%s, or allow more memory with FAULTLINE_JAVA_OPTS=-Xmx%sg"
+                                        .formatted(cause, (long) Math.ceil(2 * memory / GIGABYTE)));
         for (var judgement : List.copyOf(judgements)) {
             if (judgement.concern() == Concern.COMPLETION) {
                 judgements.remove(judgement);
@@ -83,13 +93,19 @@ final class MemoryWatch implements Consumer<Trace.Entry> {
                                 Run.FITS_INTO_MEMORY,
                                 judgement.concern(),
                                 judgement.answer(),
-                                ("memory was full at %s: allow the %s GB that all of it takes with"
-                                                + " FAULTLINE_JAVA_OPTS=-Xmx%sg, or observe less,"
-                                                + " with shorter phases or observe: { messages:"
-                                                + " false }")
-                                        .formatted(outcome.clock(), needed, needed)));
+                                remedy.orElse(
+                                        ("memory was full at %s: allow the %s GB that all of it"
+                                             + " takes with FAULTLINE_JAVA_OPTS=-Xmx%sg, or observe"
+                                             + " less, with shorter phases or observe: { messages:"
+                                             + " false }")
+                                                .formatted(outcome.clock(), needed, needed))));
             }
         }
+    }
+
+    /// Whether too little of the heap is left for a run to go on.
+    static boolean isFull() {
+        return OLD.filter(MemoryWatch::isFull).isPresent();
     }
 
     /// One at a time: where several runs find the heap full, one collection does for all.

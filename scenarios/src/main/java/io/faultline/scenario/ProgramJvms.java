@@ -4,6 +4,7 @@ import io.faultline.jdk.Jvm;
 import io.faultline.model.jvm.PatchedJdk;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.jvm.AbandonedJobException;
 import io.faultline.scenario.jvm.Jvms;
 
 import java.io.IOException;
@@ -24,10 +25,23 @@ final class ProgramJvms {
         return Jvm.class.getClassLoader() == null; // then it is a part of the JDK
     }
 
-    /// @throws ScenarioException if programs cannot run in virtual time on this machine
-    static synchronized Jvms all() {
+    /// Simulates a scenario in one of them.
+    static Remains run(Scenario scenario, Run.Options options) {
+        try {
+            return (options.isFresh() ? all().fresh() : all())
+                    .run(
+                            RunJob.of(scenario, options),
+                            options.watcher()::runs,
+                            remains -> remains.failure().isEmpty() && !options.isFresh(),
+                            remains -> remains.memory().isPresent());
+        } catch (AbandonedJobException _) {
+            return Remains.abandoned();
+        }
+    }
+
+    private static synchronized Jvms all() {
         if (all == null) {
-            all = new Jvms(options(System.getProperty("os.name")));
+            all = new Jvms(() -> options(System.getProperty("os.name")));
         }
         return all;
     }
@@ -35,6 +49,7 @@ final class ProgramJvms {
     /// The options of each.
     ///
     /// @param system the name of the operating system
+    /// @throws ScenarioException if programs cannot run in virtual time on this machine
     static List<String> options(String system) {
         if (!system.equals("Linux")) {
             throw unable(
@@ -42,7 +57,8 @@ final class ProgramJvms {
                             .formatted(system));
         }
         try {
-            var options = new ArrayList<>(PatchedJdk.options(UserCache.folder()));
+            var patches = CacheEntry.of("jdk", PatchedJdk.key()).get(PatchedJdk::make);
+            var options = new ArrayList<>(PatchedJdk.optionsFor(patches.toAbsolutePath()));
             options.add("-Xmx" + Runtime.getRuntime().maxMemory());
             options.add("-XX:+UseSerialGC");
             // Each start of a program has classes of its own, which rarely live long enough for

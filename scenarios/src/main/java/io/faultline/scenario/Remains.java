@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.Outcome;
+import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Parting;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 /// @param failed the thresholds that ended it early, as they are written; none if it ended by
 ///   itself
 /// @param failure the fault of our own that broke it down, if one did
-/// @param memory how many bytes of memory there were, if it was ended since they were full
+/// @param memory how memory was short, if that ended it
 /// @param partings how the network was cut
 public record Remains(
         Trace trace,
@@ -32,8 +33,29 @@ public record Remains(
         Outcome outcome,
         List<String> failed,
         Optional<SimulationException> failure,
-        Optional<Long> memory,
+        Optional<Shortage> memory,
         List<Parting> partings) {
+
+    /// Memory was full.
+    ///
+    /// @param heap how many bytes of it there were
+    /// @param cause which program filled it and how, with a remedy; nothing for a model
+    public record Shortage(long heap, Optional<String> cause) {}
+
+    /// All that is left of a run that was interrupted and had to be killed.
+    static Remains abandoned() {
+        var nothing = new Simulation(0);
+        return new Remains(
+                nothing.trace(),
+                nothing.fingerprint(),
+                0,
+                nothing.drawn(),
+                new Outcome(Outcome.Ending.INTERRUPTED, nothing.now(), 0),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
+    }
 
     public Remains {
         drawn = Collections.unmodifiableSortedMap(new TreeMap<>(drawn));

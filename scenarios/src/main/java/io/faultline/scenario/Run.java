@@ -65,8 +65,29 @@ public record Run(Result result, Remains remains) {
     /// @param version the version of the product
     /// @param agenda the agenda of events, which changes nothing but the speed
     /// @param watcher is told before it runs, and when that is over
+    /// @param isFresh whether programs run in a JVM that has done no other run
     public record Options(
-            Alteration alteration, String replay, String version, Agenda agenda, Watcher watcher) {
+            Alteration alteration,
+            String replay,
+            String version,
+            Agenda agenda,
+            Watcher watcher,
+            boolean isFresh) {
+
+        /// A run in whichever JVM is free.
+        public Options(
+                Alteration alteration,
+                String replay,
+                String version,
+                Agenda agenda,
+                Watcher watcher) {
+            this(alteration, replay, version, agenda, watcher, false);
+        }
+
+        /// The same in a JVM that has done no other run.
+        public Options inFreshJvm() {
+            return new Options(alteration, replay, version, agenda, watcher, true);
+        }
 
         /// A run as its scenario and its seed say, without a watcher.
         public Options(String replay, String version) {
@@ -75,17 +96,17 @@ public record Run(Result result, Remains remains) {
 
         /// The same with something altered.
         public Options altered(Alteration other) {
-            return new Options(other, replay, version, agenda, watcher);
+            return new Options(other, replay, version, agenda, watcher, isFresh);
         }
 
         /// The same with a certain agenda of events.
         public Options on(Agenda other) {
-            return new Options(alteration, replay, version, other, watcher);
+            return new Options(alteration, replay, version, other, watcher, isFresh);
         }
 
         /// The same with a watcher.
         public Options watchedBy(Watcher other) {
-            return new Options(alteration, replay, version, agenda, other);
+            return new Options(alteration, replay, version, agenda, other, isFresh);
         }
     }
 
@@ -162,7 +183,8 @@ public record Run(Result result, Remains remains) {
                         measurements,
                         remains.failed());
         remains.memory()
-                .ifPresent(bytes -> MemoryWatch.explain(judgements, outcome, scenario, bytes));
+                .ifPresent(
+                        shortage -> MemoryWatch.explain(judgements, outcome, scenario, shortage));
         var result =
                 new Result(
                         scenario.name(),
@@ -197,15 +219,19 @@ public record Run(Result result, Remains remains) {
     /// @param scenario with its faults drawn
     static Remains remains(Scenario scenario, Options options) {
         if (isElsewhere(scenario)) {
-            return ProgramJvms.all()
-                    .run(
-                            RunJob.of(scenario, options),
-                            running -> options.watcher().runs(running),
-                            remains -> remains.failure().isEmpty(),
-                            remains -> remains.memory().isPresent());
+            return ProgramJvms.run(scenario, options);
         }
+        var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
+        if (scenario.programs().isEmpty()) {
+            return remains(scenario, options, ready);
+        }
+        try (var memory = new ProgramMemory(ready.simulation)) {
+            return memory.checked(remains(scenario, options, ready));
+        }
+    }
+
+    private static Remains remains(Scenario scenario, Options options, Ready ready) {
         var alteration = options.alteration();
-        var ready = ready(scenario, alteration, options.replay(), options.agenda());
         var simulation = ready.simulation;
         var memory = new MemoryWatch(simulation);
         var failure = Optional.<SimulationException>empty();
@@ -337,8 +363,7 @@ public record Run(Result result, Remains remains) {
 
     private static World prepare(Scenario scenario, Alteration alteration, List<Reroll> rerolls) {
         var parts = new ArrayList<>(scenario.protocol().parts());
-        scenario.programs()
-                .ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
+        scenario.programs().ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
         scenario.roles().ifPresent(parts::add);
         var world =
                 new World(

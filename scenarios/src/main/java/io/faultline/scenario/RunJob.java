@@ -48,7 +48,8 @@ record RunJob(
                                 .altered(alteration)
                                 .on(agenda)
                                 .watchedBy(watcher::accept));
-        if (remains.failure().isEmpty()) { // Or else a program may still be at work.
+        // Or else a program may still be at work, and this JVM is given up.
+        if (remains.failure().isEmpty() && remains.memory().isEmpty()) {
             Jvm.endAll();
         }
         return remains;

@@ -12,11 +12,8 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -63,31 +60,8 @@ public final class PatchedJdk {
 
     private PatchedJdk() {}
 
-    /// The options with which a JVM of this JDK runs programs in virtual time. The classes are made
-    /// when they are asked for first, and kept in a folder.
-    ///
-    /// @param cache the folder, with a part for each JDK and version of Faultline
-    public static List<String> options(Path cache) throws IOException {
-        var folder = cache.toAbsolutePath().resolve("jdk-" + key());
-        if (!Files.exists(folder)) {
-            Files.createDirectories(cache);
-            // Another JVM may do the same at this time: one of them is first.
-            var made = Files.createTempDirectory(cache.toAbsolutePath(), "jdk-");
-            make(made);
-            try {
-                Files.move(made, folder, StandardCopyOption.ATOMIC_MOVE);
-            } catch (FileSystemException e) {
-                delete(made);
-                if (!Files.exists(folder)) {
-                    throw e;
-                }
-            }
-        }
-        return optionsFor(folder);
-    }
-
     /// What the classes depend on: the JDK, and those of Faultline that make them.
-    private static String key() throws IOException {
+    public static String key() throws IOException {
         var digest = new CRC32C();
         var home = Path.of(System.getProperty("java.home"));
         digest.update(Files.readAllBytes(home.resolve("release")));
@@ -106,14 +80,6 @@ public final class PatchedJdk {
             }
         }
         return Runtime.version().feature() + "-" + Long.toHexString(digest.getValue());
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     /// Makes the classes anew out of the JDK that runs this.

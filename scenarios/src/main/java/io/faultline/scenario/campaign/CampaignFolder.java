@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The files of a campaign: what is run, `runs.ndjson` with every run as it was made, and what came
-/// of it. docs/campaign-files.md describes them.
+/// of it. docs/reference/files.md describes them.
 ///
 /// Runs are appended. Every other file appears at once and whole, under its name or not at all. The
 /// results that say how the campaign ended are written last.
@@ -173,6 +173,7 @@ public record CampaignFolder(Path path, Kind kind) {
         check(plan);
         return alone(() -> {
             check(plan);
+            RunLog.dropProvisional(path.resolve(RUNS));
             var log = RunLog.open(path.resolve(RUNS));
             Files.deleteIfExists(results());
             add(MadeBy.in(plan));
@@ -206,7 +207,8 @@ public record CampaignFolder(Path path, Kind kind) {
         return new String(Files.readAllBytes(path.resolve(kind.plan)), StandardCharsets.UTF_8);
     }
 
-    private void check(String plan) throws IOException {
+    /// @throws IllegalArgumentException if there is no campaign, or one with another plan
+    public void check(String plan) throws IOException {
         if (!Files.exists(path.resolve(kind.plan)) || !Files.exists(path.resolve(RUNS))) {
             throw new IllegalArgumentException("there is no " + kind.noun() + " in " + path);
         }

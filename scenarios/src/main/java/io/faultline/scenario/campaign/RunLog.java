@@ -12,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /// The records of a campaign on disk, one on each line in the order in which they came, so that a
@@ -35,6 +37,7 @@ public final class RunLog implements AutoCloseable {
     private final FileChannel channel;
     private final LongSupplier nanoTime;
     private final Map<Key, Long> offsets = new HashMap<>();
+    private final Set<Key> provisional = new HashSet<>(); // of the records that it was opened with
     private Optional<FolderLock> folder = Optional.empty();
     private long end;
     private long forced;
@@ -138,7 +141,25 @@ public final class RunLog implements AutoCloseable {
         append(Key.of(record), ByteBuffer.wrap(line));
     }
 
-    /// Adds all records of another log, but for runs that there are here.
+    /// Removes the records of runs that the machine ended, so that they are run again.
+    static void dropProvisional(Path file) throws IOException {
+        try (var log = open(file)) {
+            if (log.provisional.isEmpty()) {
+                return;
+            }
+            WholeFile.writeDurably(
+                    file,
+                    out -> {
+                        for (var run : log.places()) {
+                            out.write(log.line(run.getValue()));
+                            out.write('\n');
+                        }
+                    });
+        }
+    }
+
+    /// Adds the records of another log, but for runs that there are here, and those that the
+    /// machine ended.
     public void append(RunLog other) {
         for (var run : other.places()) {
             var line = new ByteArrayOutputStream();
@@ -148,9 +169,10 @@ public final class RunLog implements AutoCloseable {
         }
     }
 
-    /// Where the records are, in their order.
+    /// Where the records are that are not provisional, in their order.
     private synchronized List<Map.Entry<Key, Long>> places() {
         return offsets.entrySet().stream()
+                .filter(run -> !provisional.contains(run.getKey()))
                 .map(run -> Map.entry(run.getKey(), run.getValue()))
                 .sorted(Map.Entry.comparingByValue())
                 .toList();
@@ -211,10 +233,21 @@ public final class RunLog implements AutoCloseable {
                 }
                 throw new DamagedResults(file, "what begins at byte " + end + " is no run");
             }
-            offsets.putIfAbsent(key.get(), end);
+            if (offsets.putIfAbsent(key.get(), end) == null && isProvisional(line)) {
+                provisional.add(key.get());
+            }
             end += length;
         }
         channel.truncate(end);
+    }
+
+    /// Only runs that are not clean are read in full.
+    private static boolean isProvisional(String line) {
+        try {
+            return !line.contains("\"signature\":\"\"") && RunRecord.ofJson(line).isProvisional();
+        } catch (IllegalArgumentException _) {
+            return false; // The damage is reported when the record is used.
+        }
     }
 
     private static boolean isTorn(String line) {

@@ -4,6 +4,7 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
 import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.report.Printable;
 import io.faultline.report.Quantity;
 import io.faultline.report.RecordJson;
 import io.faultline.report.metric.Frequency;
@@ -13,6 +14,7 @@ import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
 
 import java.io.ByteArrayInputStream;
@@ -51,6 +53,7 @@ import java.util.zip.InflaterInputStream;
 /// @param measurements what the metrics found, by name
 /// @param vacuous whether nothing is open but what the run did not exercise
 /// @param twice whether it was run twice and compared
+/// @param assertions which assertions that are left to a search it satisfied
 public record RunRecord(
         int cell,
         long seed,
@@ -66,7 +69,8 @@ public record RunRecord(
         Coverage coverage,
         SequencedMap<String, Measurement> measurements,
         boolean vacuous,
-        boolean twice) {
+        boolean twice,
+        SearchAssertions assertions) {
 
     /// Goes up when a reader of a record could break.
     public static final int SCHEMA_VERSION = 1;
@@ -95,7 +99,9 @@ public record RunRecord(
     static RunRecord of(Task task, Run run) {
         var result = run.result();
         var findings = new LinkedHashMap<String, String>();
-        run.failure().ifPresent(broken -> findings.put("broken down", broken.getMessage()));
+        run.failure()
+                .ifPresent(
+                        broken -> findings.put("broken down", Printable.of(broken.getMessage())));
         Stream.concat(
                         Signature.first(result.verdict()).stream(),
                         result.verdict().byUrgency().stream())
@@ -122,7 +128,8 @@ public record RunRecord(
                 Coverage.of(result.reading()),
                 result.measurements(),
                 run.failure().isEmpty() && result.verdict().isVacuous(),
-                task.twice());
+                task.twice(),
+                SearchAssertions.NONE);
     }
 
     /// What is kept of a run of which nothing is left, since it could not be prepared or judged.
@@ -136,14 +143,38 @@ public record RunRecord(
                                 Signature.place(failure).map(at -> ", at " + at).orElse(""),
                                 task.seed(),
                                 task.command()));
+        return withoutRun(task, BROKEN_DOWN, Signature.of(failure), findings);
+    }
+
+    /// What is kept of a run that took too much real time. How far it got depends on the machine,
+    /// so nothing that it measured counts.
+    static RunRecord timedOut(Task task, Run run) {
+        var outcome = run.result().outcome();
+        var sentence =
+                "not finished after %s of real time; raise --run-timeout"
+                        .formatted(Quantity.time(task.timeout().orElseThrow().toNanos()));
+        var findings = new LinkedHashMap<String, String>();
+        findings.put(
+                "run timeout",
+                outcome.events() == 0
+                        ? sentence
+                        : "%s (it reached %s)".formatted(sentence, outcome.clock()));
+        run.result().verdict().judgements().stream()
+                .filter(judgement -> judgement.answer() == Answer.VIOLATED)
+                .forEach(judgement -> findings.put(judgement.name(), judgement.finding()));
+        return withoutRun(task, Verdict.INCONCLUSIVE, Signature.TIMED_OUT, findings);
+    }
+
+    private static RunRecord withoutRun(
+            Task task, int exitCode, Signature signature, SequencedMap<String, String> findings) {
         return new RunRecord(
                 task.cell(),
                 task.seed(),
                 NOTHING,
                 0,
                 Answer.INCONCLUSIVE,
-                BROKEN_DOWN,
-                Signature.of(failure),
+                exitCode,
+                signature,
                 findings,
                 new LinkedHashMap<>(),
                 new Outcome(Outcome.Ending.STOPPED, SimTime.ZERO, 0),
@@ -151,20 +182,33 @@ public record RunRecord(
                 Coverage.NONE,
                 new LinkedHashMap<>(),
                 false,
-                task.twice());
+                task.twice(),
+                SearchAssertions.NONE);
     }
 
     /// This record, unless a second run of the same went differently: then one that says so.
     RunRecord comparedWith(RunRecord second) {
+        return comparedWith(second, "a second time");
+    }
+
+    /// A second run that the machine cut short shows no difference. Then a failure stands, and the
+    /// check of any other run is still to be done.
+    ///
+    /// @param how where or when the second one ran
+    RunRecord comparedWith(RunRecord second, String how) {
+        if (second.isProvisional()) {
+            return isFailure() ? this : second;
+        }
         if (fingerprint.equals(second.fingerprint)
                 && eventHash == second.eventHash
                 && outcome.equals(second.outcome)) {
             return this;
         }
         var sentence =
-                "seed %s went differently a second time: %s and %s, %s and %s"
+                "seed %s went differently %s: %s and %s, %s and %s"
                         .formatted(
                                 seed,
+                                how,
                                 identity(),
                                 second.identity(),
                                 Quantity.count(outcome.events(), "event"),
@@ -193,6 +237,16 @@ public record RunRecord(
     /// differently a second time.
     public boolean isFault() {
         return exitCode == NOT_REPEATABLE || exitCode == BROKEN_DOWN;
+    }
+
+    /// Whether it is neither clean nor inconclusive.
+    boolean isFailure() {
+        return exitCode != Verdict.ALL_HELD && exitCode != Verdict.INCONCLUSIVE;
+    }
+
+    /// Whether the machine ended the run, which is therefore repeated when its campaign is resumed.
+    boolean isProvisional() {
+        return signature.isProvisional() || findings.containsKey(Run.FITS_INTO_MEMORY);
     }
 
     /// The exit code of both together: 5 before 70, 1, 3, 4, 2 and 0.
@@ -224,7 +278,8 @@ public record RunRecord(
             SortedMap<String, SortedMap<String, Long>> coverage,
             SequencedMap<String, Object> measurements,
             boolean vacuous,
-            boolean twice) {}
+            boolean twice,
+            Optional<SortedMap<String, Long>> assertions) {}
 
     /// The record as a line of JSON, without the end of the line.
     public String toJson() {
@@ -249,7 +304,8 @@ public record RunRecord(
                         coverage.runs(),
                         written,
                         vacuous,
-                        twice));
+                        twice,
+                        Optional.of(assertions.runs()).filter(it -> !it.isEmpty())));
     }
 
     private static Object written(Measurement measurement) {
@@ -312,7 +368,8 @@ public record RunRecord(
                 new Coverage(line.coverage),
                 measurements,
                 line.vacuous,
-                line.twice);
+                line.twice,
+                line.assertions.map(SearchAssertions::new).orElse(SearchAssertions.NONE));
     }
 
     private static Measurement measurement(Object value) {

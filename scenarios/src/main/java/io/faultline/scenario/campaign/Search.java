@@ -1,6 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.model.Probability;
+import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Campaign.Ending;
@@ -38,6 +39,7 @@ public final class Search implements Planner {
     /// @param stable after how many seeds in a row that brought nothing new it ends
     /// @param budget after how long it begins no more runs
     /// @param recheck the share of runs that are made twice and compared
+    /// @param timeout how much real time each run may take
     public record Plan(
             Scenario scenario,
             List<String> classPath,
@@ -46,7 +48,30 @@ public final class Search implements Planner {
             OptionalLong failures,
             OptionalLong stable,
             Optional<Duration> budget,
-            Probability recheck) {
+            Probability recheck,
+            Optional<Duration> timeout) {
+
+        /// A search whose runs may take any time.
+        public Plan(
+                Scenario scenario,
+                List<String> classPath,
+                String replay,
+                Seeds seeds,
+                OptionalLong failures,
+                OptionalLong stable,
+                Optional<Duration> budget,
+                Probability recheck) {
+            this(
+                    scenario,
+                    classPath,
+                    replay,
+                    seeds,
+                    failures,
+                    stable,
+                    budget,
+                    recheck,
+                    Optional.empty());
+        }
 
         /// What the folder of the search keeps of it: all that its runs depend on, but for their
         /// seeds.
@@ -110,7 +135,15 @@ public final class Search implements Planner {
 
     private Task task(long seed) {
         boolean twice = Task.isSampled(seed, plan.recheck());
-        return new Task(0, text, plan.classPath(), plan.replay(), seed, twice);
+        return new Task(
+                0,
+                text,
+                plan.classPath(),
+                plan.replay(),
+                seed,
+                twice,
+                Alteration.NONE,
+                Optional.of(new Task.InSearch(plan.timeout().map(Duration::toMillis))));
     }
 
     @Override

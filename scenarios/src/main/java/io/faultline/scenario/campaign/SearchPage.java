@@ -52,6 +52,7 @@ record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> h
                     facts(html);
                 });
         groups(html);
+        assertions(html);
         found(html);
         new SpreadTables(report.summary()).write(html);
         coverage(html);
@@ -154,6 +155,23 @@ record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> h
                             + Quantity.count(groups.size() - MOST_GROUPS)
                             + " more kinds of failures, which summary.json has.");
         }
+    }
+
+    private void assertions(Html html) {
+        var runs = report.summary().assertions().runs();
+        if (runs.isEmpty()) {
+            return;
+        }
+        CampaignHtml.section("Assertions", html);
+        html.raw("<div class=\"card\"><p>Some run must satisfy each of these, or the search is");
+        html.raw(" inconclusive.</p><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
+        html.raw("<th class=\"number\">Runs</th><th>Assertion</th></tr></thead><tbody>");
+        runs.forEach((name, count) -> {
+            html.raw("<tr>");
+            html.number("Runs", count == 0 ? "none" : Quantity.count(count));
+            html.write("<td><code>%s</code></td></tr>", name);
+        });
+        html.raw("</tbody></table></div></div>\n");
     }
 
     /// What went wrong beside the failures.

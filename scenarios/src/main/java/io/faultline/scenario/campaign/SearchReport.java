@@ -7,6 +7,7 @@ import io.faultline.report.Quantity;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.Swarm;
 
 import java.util.ArrayList;
@@ -165,6 +166,7 @@ public record SearchReport(
                 .with("runs", runs)
                 .with("groups", groups().stream().map(it -> json(it.getKey(), it.getValue())))
                 .with("found", found().stream().map(it -> json(it.getKey(), it.getValue())))
+                .with("assertions", summary.assertions().json())
                 .with(
                         "failureProbability",
                         failureProbability()
@@ -222,12 +224,16 @@ public record SearchReport(
         long different = summary.runs(RunRecord.NOT_REPEATABLE);
         lines.add(
                 "repeatable     %s%s made twice, and %s"
-                        .formatted(
-                                Quantity.count(summary.twice(), "run"),
-                                summary.twice() == 1 ? " was" : " were",
-                                different == 0
-                                        ? "none differed"
-                                        : Quantity.count(different) + " differed"));
+                                .formatted(
+                                        Quantity.count(summary.twice(), "run"),
+                                        summary.twice() == 1 ? " was" : " were",
+                                        different == 0
+                                                ? "none differed"
+                                                : Quantity.count(different) + " differed")
+                        + (wereFailuresRerun()
+                                ? "; the first failure of each kind was rerun in a fresh JVM"
+                                : ""));
+        summary.assertions().sentence().ifPresent(it -> lines.add("assertions     " + it));
         lines.add("failing seeds  " + probability());
         if (!neverHitTogether().isEmpty()) {
             lines.add("never hit together: " + apart());
@@ -242,7 +248,12 @@ public record SearchReport(
                             lines.add(
                                     "    seed %s: %s"
                                             .formatted(
-                                                    group.seed(), brokenOff(finding.getValue()))));
+                                                    group.seed(),
+                                                    brokenOff(
+                                                            finding.getValue(),
+                                                            plan.scenario().programs().isPresent()
+                                                                    || new Signature(entry.getKey())
+                                                                            .isProvisional()))));
             lines.add("    reproduce: " + replay(group.seed()));
             if (shrunk.containsKey(entry.getKey())) {
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
@@ -259,10 +270,22 @@ public record SearchReport(
                                         Quantity.count(seen.getValue().count()),
                                         seen.getKey(),
                                         seen.getValue().seed(),
-                                        brokenOff(seen.getValue().sentence())));
+                                        brokenOff(
+                                                seen.getValue().sentence(),
+                                                seen.getKey()
+                                                        .equals(
+                                                                Occurrence.UNCAUGHT_EXCEPTION
+                                                                        .label()))));
             }
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /// Earlier releases did not rerun theirs.
+    private boolean wereFailuresRerun() {
+        return plan.scenario().programs().isPresent()
+                && !firstFailures().isEmpty()
+                && MadeBy.read(version).versions().size() == 1;
     }
 
     /// Which kinds of faults never hit which phases of recoveries, in a line.
@@ -353,11 +376,11 @@ public record SearchReport(
                 : "between %s and %s of all fail, at 95 %% confidence".formatted(ends.toArray());
     }
 
-    private static String brokenOff(String exact) {
+    /// @param isLong whether it quotes a program, or ends with a remedy
+    private static String brokenOff(String exact, boolean isLong) {
         var sentence = Quantity.inMilliseconds(exact);
-        return sentence.length() <= BROKEN_OFF
-                ? sentence
-                : sentence.substring(0, BROKEN_OFF) + " …";
+        int most = isLong ? 3 * BROKEN_OFF : BROKEN_OFF;
+        return sentence.length() <= most ? sentence : sentence.substring(0, most) + " …";
     }
 
     /// What something does to users, by the name of the diagnosis or the promise.

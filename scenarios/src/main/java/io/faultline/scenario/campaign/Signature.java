@@ -8,6 +8,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.jvm.LostJvmException;
 
 import java.util.Comparator;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public record Signature(String text) {
 
     /// The same run went differently a second time.
     static final Signature NOT_REPEATABLE = new Signature("not repeatable");
+
+    /// The run took more real time than a search allows.
+    static final Signature TIMED_OUT = new Signature("inconclusive: run timeout");
 
     /// The earliest witness first; those without one have their place in the alphabet, after all
     /// others.
@@ -108,6 +112,14 @@ public record Signature(String text) {
     private static String withoutNumbers(String name) {
         return name.replaceAll("\\b([Pn])\\d+\\b", "$1#")
                 .replaceAll("\\b(at|between|and) [0-9.]+(ns|us|ms|s|m|h|d)\\b", "$1 #");
+    }
+
+    /// Whether the machine ended the run, and not its scenario and seed: it took too long, memory
+    /// was full, or its JVM was killed.
+    boolean isProvisional() {
+        return equals(TIMED_OUT)
+                || text.endsWith(": " + Run.FITS_INTO_MEMORY)
+                || text.startsWith("broken down: " + LostJvmException.class.getSimpleName());
     }
 
     public boolean isClean() {

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /// @param vacuous how many runs were inconclusive only because of what they did not exercise
 /// @param twice how many runs were made twice and compared
 /// @param fingerprints those of the runs, of which two say that not all are alike; no more are kept
+/// @param assertions how many runs satisfied the assertions that are left to a search
 public record Summary(
         SortedMap<Integer, Long> exitCodes,
         SortedMap<String, Group> groups,
@@ -38,7 +39,8 @@ public record Summary(
         SequencedMap<String, Spread> spreads,
         long vacuous,
         long twice,
-        SortedSet<String> fingerprints) {
+        SortedSet<String> fingerprints,
+        SearchAssertions assertions) {
 
     private static final int MOST_FINGERPRINTS = 2;
 
@@ -53,7 +55,8 @@ public record Summary(
                     new LinkedHashMap<>(),
                     0,
                     0,
-                    new TreeSet<>());
+                    new TreeSet<>(),
+                    SearchAssertions.NONE);
 
     /// Runs with one signature.
     ///
@@ -134,7 +137,8 @@ public record Summary(
                 spreads,
                 record.vacuous() ? 1 : 0,
                 record.twice() ? 1 : 0,
-                new TreeSet<>(Set.of(record.fingerprint())));
+                new TreeSet<>(Set.of(record.fingerprint())),
+                record.assertions());
     }
 
     /// The summary of the runs of both.
@@ -154,7 +158,8 @@ public record Summary(
                 merged(List.of(this, other), Summary::spreads, Spread::merge),
                 vacuous + other.vacuous,
                 twice + other.twice,
-                both(fingerprints, other.fingerprints));
+                both(fingerprints, other.fingerprints),
+                assertions.merge(other.assertions));
     }
 
     private static SortedSet<String> both(SortedSet<String> some, SortedSet<String> others) {
@@ -221,9 +226,10 @@ public record Summary(
         return runs() - runs(0) - runs(2);
     }
 
-    /// The exit code of all runs together; 2 if there were none.
+    /// The exit code of all runs together; 2 if there were none, or if none satisfied an assertion.
     public int exitCode() {
-        return exitCodes.keySet().stream().reduce(RunRecord::worse).orElse(2);
+        int ofRuns = exitCodes.keySet().stream().reduce(RunRecord::worse).orElse(2);
+        return assertions.unsatisfied().isEmpty() ? ofRuns : RunRecord.worse(ofRuns, 2);
     }
 
     /// The exit code of all runs together if a run may prove nothing; 2 if there were none.

@@ -4,7 +4,9 @@ import io.faultline.model.Probability;
 import io.faultline.report.RecordJson;
 import io.faultline.scenario.Alteration;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// A run that is to be made: a value that can be sent anywhere.
 ///
@@ -18,6 +20,7 @@ import java.util.List;
 /// @param twice whether it is run a second time, in another thread and with another agenda, and
 ///   compared
 /// @param alteration what is other in the run than its scenario and its seed say
+/// @param search how a search has it run; nothing if it is part of another campaign
 public record Task(
         int cell,
         String scenario,
@@ -25,7 +28,26 @@ public record Task(
         String replay,
         long seed,
         boolean twice,
-        Alteration alteration) {
+        Alteration alteration,
+        Optional<InSearch> search) {
+
+    /// A run of a search leaves some [assertions][SearchAssertions] to the search, and is [rerun in
+    /// a fresh JVM][FreshRerun] if it is the first to fail in its way.
+    ///
+    /// @param timeoutMillis how much real time it may take
+    public record InSearch(Optional<Long> timeoutMillis) {}
+
+    /// A run that is no part of a search.
+    public Task(
+            int cell,
+            String scenario,
+            List<String> classPath,
+            String replay,
+            long seed,
+            boolean twice,
+            Alteration alteration) {
+        this(cell, scenario, classPath, replay, seed, twice, alteration, Optional.empty());
+    }
 
     /// A run as its scenario and its seed say.
     public Task(
@@ -52,12 +74,17 @@ public record Task(
 
     /// The same with another seed.
     public Task with(long other, boolean isTwice) {
-        return new Task(cell, scenario, classPath, replay, other, isTwice, alteration);
+        return new Task(cell, scenario, classPath, replay, other, isTwice, alteration, search);
     }
 
     /// The same with classes from other places.
     public Task with(List<String> places) {
-        return new Task(cell, scenario, places, replay, seed, twice, alteration);
+        return new Task(cell, scenario, places, replay, seed, twice, alteration, search);
+    }
+
+    /// How much real time the run may take, if that is limited.
+    Optional<Duration> timeout() {
+        return search.flatMap(InSearch::timeoutMillis).map(Duration::ofMillis);
     }
 
     /// The command that repeats the run.

@@ -1,6 +1,8 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.kernel.Agenda;
+import io.faultline.kernel.Outcome;
+import io.faultline.model.Changed;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Run;
@@ -24,6 +26,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +45,7 @@ public final class Worker {
     private final Map<Source, Scenario> scenarios = new Latest();
     private final ReadWriteLock company = new ReentrantReadWriteLock();
     private final Set<Running> running = ConcurrentHashMap.newKeySet();
+    private final FreshRerun fresh = new FreshRerun();
     private volatile boolean interrupted;
     private volatile BiConsumer<RunRecord, Run> viewer = (_, _) -> {};
 
@@ -71,6 +75,7 @@ public final class Worker {
 
         @Override
         public void runs(Running begun) {
+            end(); // of an attempt in another JVM
             simulation = begun;
             running.add(begun);
             if (interrupted) {
@@ -107,27 +112,42 @@ public final class Worker {
     ///
     /// @return nothing if the worker was interrupted meanwhile
     public Optional<RunRecord> record(Task task) {
-        var first = record(task, Agenda.LADDER);
-        if (!task.twice() || first.filter(Worker::lackedMemory).isPresent()) {
-            return first;
+        var first = record(task, options(task), viewer);
+        if (task.twice() && first.filter(Predicate.not(RunRecord::isProvisional)).isPresent()) {
+            var second = new FutureTask<>(() -> again(task, options(task).on(Agenda.HEAP)));
+            Thread.ofPlatform().name("again").start(second);
+            var again = result(second);
+            first = first.flatMap(one -> again.map(one::comparedWith));
         }
-        var second = new FutureTask<>(() -> record(task, Agenda.HEAP));
-        Thread.ofPlatform().name("again").start(second);
-        var again = result(second);
-        return first.flatMap(one -> again.map(one::comparedWith));
+        if (task.search().isPresent()
+                && first.filter(fresh::isNeeded).isPresent()
+                && Run.isElsewhere(scenario(task))) {
+            var failure = first.get();
+            return again(task, options(task).inFreshJvm())
+                    .map(rerun -> fresh.compare(failure, rerun));
+        }
+        return first;
     }
 
-    private Optional<RunRecord> record(Task task, Agenda agenda) {
+    private Optional<RunRecord> again(Task task, Run.Options options) {
+        return record(task, options, (_, _) -> {});
+    }
+
+    private Optional<RunRecord> record(
+            Task task, Run.Options options, BiConsumer<RunRecord, Run> shown) {
         var scenario = scenario(task);
-        try {
+        var timeout = task.timeout().map(RunTimeout::new);
+        try (var _ = timeout.orElse(null)) {
             return make(
                     scenario,
-                    options(task).on(agenda),
+                    timeout.map(options::watchedBy).orElse(options),
                     run -> {
-                        var record = RunRecord.of(task, run);
-                        if (agenda == Agenda.LADDER) {
-                            viewer.accept(record, run);
+                        if (timeout.filter(RunTimeout::hasExpired).isPresent()
+                                && run.result().outcome().ending() == Outcome.Ending.INTERRUPTED) {
+                            return RunRecord.timedOut(task, run);
                         }
+                        var record = record(task, scenario, run);
+                        shown.accept(record, run);
                         return record;
                     });
         } catch (ScenarioException e) {
@@ -135,6 +155,16 @@ public final class Worker {
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
             return Optional.of(RunRecord.brokenDown(task, e));
         }
+    }
+
+    private static RunRecord record(Task task, Scenario scenario, Run run) {
+        if (task.search().isEmpty() || scenario.programs().isEmpty()) {
+            return RunRecord.of(task, run);
+        }
+        var assertions =
+                SearchAssertions.of(
+                        scenario.programs().get().assertions().coverage(run.result().trace()));
+        return Changed.in(RunRecord.of(task, assertions.defer(run)), "assertions", assertions);
     }
 
     /// Makes the run of a task once, and keeps of it, whose trace may be large, what the caller
@@ -148,7 +178,8 @@ public final class Worker {
     /// Makes a run of a scenario whose classes the thread finds, as [#make(Task, Function)].
     public <T> Optional<T> make(
             Scenario scenario, Run.Options options, Function<Run, T> reduction) {
-        var first = make(scenario, options, reduction, threads == 1, company.readLock());
+        boolean isAlone = threads == 1 || Run.isElsewhere(scenario);
+        var first = make(scenario, options, reduction, isAlone, company.readLock());
         return first.lackedMemory()
                 ? make(scenario, options, reduction, true, company.writeLock()).kept()
                 : first.kept();
@@ -191,10 +222,6 @@ public final class Worker {
     private static boolean lackedMemory(Run run) {
         return run.result().verdict().judgements().stream()
                 .anyMatch(judgement -> judgement.name().equals(Run.FITS_INTO_MEMORY));
-    }
-
-    private static boolean lackedMemory(RunRecord record) {
-        return record.findings().containsKey(Run.FITS_INTO_MEMORY);
     }
 
     private static Run.Options options(Task task) {

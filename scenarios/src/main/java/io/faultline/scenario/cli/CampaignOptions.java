@@ -1,6 +1,7 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.ShellWords;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.LostEngine;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Spec.Target;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -42,6 +44,8 @@ final class CampaignOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
+    private SameBuild build;
+
     /// Writes what came of a campaign.
     @FunctionalInterface
     interface Writer {
@@ -59,6 +63,11 @@ final class CampaignOptions {
     @FunctionalInterface
     interface End {
         int exitCode() throws IOException;
+    }
+
+    /// Notes the build that the runs will be of. To be called before the campaign is opened.
+    void isOf(List<Scenario> scenarios) {
+        build = new SameBuild(scenarios, spec.commandLine().getErr());
     }
 
     /// The folder of the campaign.
@@ -80,20 +89,27 @@ final class CampaignOptions {
     /// @param plan all that its runs depend on, but for their seeds
     RunLog open(CampaignFolder folder, String plan) throws IOException {
         try {
-            if (resume == null) {
-                return folder.begin(plan);
+            if (resume != null) {
+                check(folder, plan);
             }
-            check(folder);
-            return folder.resume(plan);
+            var log = resume == null ? folder.begin(plan) : folder.resume(plan);
+            build.store(folder.path());
+            return log;
         } catch (IllegalArgumentException e) {
             throw new Misuse(e);
         }
     }
 
     /// Before runs are added to those in a folder, or taken from there.
-    void check(CampaignFolder folder) throws IOException {
+    void check(CampaignFolder folder, String plan) throws IOException {
         if (CampaignFolder.isOne(folder.path())) {
             others.check(folder.path(), folder.madeBy());
+            try {
+                folder.check(plan);
+            } catch (IllegalArgumentException e) {
+                throw new Misuse(e);
+            }
+            build.check(folder.path());
         }
     }
 
@@ -126,13 +142,15 @@ final class CampaignOptions {
             spec.commandLine().getOut().print(written.text());
             spec.commandLine().getOut().flush();
             progress.hint("results: " + folder.page());
+            boolean isOneBuild = build.hasLasted(folder.path());
             if (ticker.isInterrupted() || lost.isPresent()) {
                 lost.filter(_ -> !ticker.isInterrupted())
                         .ifPresent(it -> err.println("faultline: " + it.getMessage()));
                 err.println("go on with --resume " + ShellWords.quoted(folder.path().toString()));
                 return Exit.INTERRUPTED;
             }
-            return written.end().exitCode();
+            int code = written.end().exitCode();
+            return isOneBuild || code != Exit.OK ? code : Exit.NOTHING;
         }
     }
 

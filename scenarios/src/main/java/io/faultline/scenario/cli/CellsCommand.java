@@ -1,6 +1,8 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Axis;
 import io.faultline.scenario.campaign.Campaign;
@@ -17,6 +19,7 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -111,6 +114,7 @@ abstract class CellsCommand implements Callable<Integer> {
             return engines.runElsewhere();
         }
         var folder = campaigns.folder(kind, scenario.name());
+        campaigns.isOf(scenario.programs().isEmpty() ? List.of(scenario) : scenarios(plan));
         var text = plan.text(Version.text());
         try (var engine = engines.engine(jobs, jobs.engine());
                 var log = shards.open(campaigns, folder, text)) {
@@ -125,6 +129,15 @@ abstract class CellsCommand implements Callable<Integer> {
                     words -> all.draft().page(campaign, version, words),
                     () -> all.results().write(campaign, folder));
         }
+    }
+
+    /// Cells may differ in the jars and files of their programs.
+    private static List<Scenario> scenarios(Sweep.Plan plan) {
+        return plan.cells().stream()
+                .filter(cell -> cell.skipped().isEmpty())
+                .map(cell -> new Source("cell " + cell.number(), cell.scenario()))
+                .map(cell -> new ScenarioParser(Judge.VOCABULARY).parse(cell, Map.of()))
+                .toList();
     }
 
     /// What is printed, and the exit code.

@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.report.JsonObject;
 import io.faultline.report.Narration;
+import io.faultline.report.Printable;
 import io.faultline.report.Quantity;
 import io.faultline.scenario.Run;
 
@@ -155,7 +156,7 @@ final class ReplayCommand implements Callable<Integer> {
                 }
             }
         }
-        run.failure().ifPresent(broken -> out.println(broken.getMessage()));
+        run.failure().ifPresent(broken -> out.println(Printable.of(broken.getMessage())));
         out.println(
                 Kind.name(run.result().verdict().answer())
                         + ", fingerprint "
@@ -171,7 +172,7 @@ final class ReplayCommand implements Callable<Integer> {
                 .filter(entry -> from == null || !entry.time().isBefore(SimTime.of(from)))
                 .filter(entry -> to == null || !entry.time().isAfter(SimTime.of(to)))
                 .flatMap(entry ->
-                        Narration.of(entry.what()).map(said -> new Line(entry, said)).stream())
+                        Narration.inLog(entry.what()).map(said -> new Line(entry, said)).stream())
                 .toList();
     }
 

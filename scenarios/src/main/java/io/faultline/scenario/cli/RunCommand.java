@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import io.faultline.model.jvm.Refusal;
 import io.faultline.report.JUnitXml;
 import io.faultline.report.Launcher;
+import io.faultline.report.Printable;
 import io.faultline.report.Quantity;
 import io.faultline.report.Report;
 import io.faultline.report.TextSummary;
@@ -13,6 +14,7 @@ import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.BuildManifest;
 import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.FolderLock;
 
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /// `faultline run`: one scenario, one seed, one verdict.
 @Command(
@@ -90,6 +93,7 @@ final class RunCommand implements Callable<Integer> {
         }
         Results.prepare(folder == null ? Results.folder(scenario.name()) : folder);
         var gauge = progress.gauge();
+        var build = BuildManifest.of(Stream.of(scenario));
         try (var _ = folder == null ? null : FolderLock.of(folder);
                 var watch = new Watch(scenario.phases().end(), err, gauge)) {
             var run = Run.of(scenario, replay, Version.text(), watch);
@@ -101,6 +105,7 @@ final class RunCommand implements Callable<Integer> {
                 watch.aside(() -> print(summary(run)));
             }
             var results = write(scenario, run);
+            build.write(results);
             if (junit != null) {
                 write(JUnitXml.of(run.result()), new NamedFile(junit), watch);
             }
@@ -197,7 +202,7 @@ final class RunCommand implements Callable<Integer> {
     private int brokenDown(Exception failure) {
         var err = spec.commandLine().getErr();
         if (failure.getCause() instanceof Refusal refusal) {
-            err.println("faultline: " + refusal.getMessage());
+            err.println("faultline: " + Printable.of(refusal.getMessage()));
             return Exit.INVALID_SCENARIO;
         }
         err.println(

@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.Result;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.campaign.BuildManifest;
 import io.faultline.scenario.campaign.Recorded;
 
 import picocli.CommandLine.Mixin;
@@ -13,11 +14,14 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
 import java.io.File;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Which single run a command is about: a scenario and a seed, or a folder of results that says
 /// both.
@@ -101,10 +105,23 @@ final class RunSource {
                     "faultline: these results were made by faultline %s, and this is %s"
                             .formatted(run.madeBy(), Version.text()));
         }
+        var scenario = source.read(run.source(), Map.of()).withSeed(run.seed());
+        changes(run, scenario)
+                .ifPresent(
+                        it -> err.println("faultline: these results are of another build: " + it));
         return new Meant(
-                source.read(run.source(), Map.of()).withSeed(run.seed()),
+                scenario,
                 Optional.of(run).filter(_ -> !source.isChanged()),
                 "./faultline run " + source.arguments(run.scenario().toString(), Map.of()));
+    }
+
+    private static Optional<String> changes(Recorded run, Scenario scenario) {
+        try {
+            return BuildManifest.in(run.scenario().resolveSibling(""))
+                    .flatMap(stored -> stored.changesIn(BuildManifest.of(Stream.of(scenario))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Optional<Recorded> recorded() {

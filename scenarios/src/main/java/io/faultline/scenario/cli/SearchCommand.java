@@ -4,6 +4,8 @@ import io.faultline.model.Probability;
 import io.faultline.report.Launcher;
 import io.faultline.report.Quantity;
 import io.faultline.scenario.OwnCode;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.Engine;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,6 +64,17 @@ final class SearchCommand implements Callable<Integer> {
             description = "Begins no more runs after this time, such as 10m.",
             converter = Values.TimeBudget.class)
     private Duration budget;
+
+    @Option(
+            names = "--run-timeout",
+            paramLabel = "TIME",
+            description =
+                    "The real time that one seed may take; a slower one is inconclusive, and"
+                        + " --resume runs it again. Default for programs: 10m, or --budget if that"
+                        + " is less, but at least 1m. Models have no default: limits.events bounds"
+                        + " them.",
+            converter = Values.TimeBudget.class)
+    private Duration runTimeout;
 
     @Option(
             names = "--until-stable",
@@ -130,11 +144,13 @@ final class SearchCommand implements Callable<Integer> {
                         failures(),
                         stable(),
                         Optional.ofNullable(budget),
-                        recheck);
+                        recheck,
+                        runTimeout(scenario));
         if (engines.areElsewhere()) {
             return engines.runElsewhere();
         }
         var here = jobs.engine();
+        campaigns.isOf(List.of(scenario));
         var folder = campaigns.folder(CampaignFolder.Kind.SEARCH, scenario.name());
         try (var engine = engines.engine(jobs, here);
                 var log = shards.open(campaigns, folder, plan.text(Version.text()))) {
@@ -194,6 +210,14 @@ final class SearchCommand implements Callable<Integer> {
                 progress.next("shrink", failure);
             }
         }
+    }
+
+    private Optional<Duration> runTimeout(Scenario scenario) {
+        if (runTimeout != null || !Run.isElsewhere(scenario)) {
+            return Optional.ofNullable(runTimeout);
+        }
+        long seconds = budget == null ? Long.MAX_VALUE : budget.toSeconds();
+        return Optional.of(Duration.ofSeconds(Math.clamp(seconds, 60, 600)));
     }
 
     private Duration shrinkBudget() {

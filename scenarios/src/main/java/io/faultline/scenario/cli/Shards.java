@@ -56,7 +56,7 @@ final class Shards {
     RunLog open(CampaignOptions campaigns, CampaignFolder folder, String plan) throws IOException {
         check(folder.path());
         for (var path : merged) {
-            campaigns.check(new CampaignFolder(path, folder.kind()));
+            campaigns.check(new CampaignFolder(path, folder.kind()), plan);
         }
         var log = campaigns.open(folder, plan);
         try {

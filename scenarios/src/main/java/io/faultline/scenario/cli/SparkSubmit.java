@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.Launcher;
 import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.jvm.Signals;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.scenario.jvm.Signals;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

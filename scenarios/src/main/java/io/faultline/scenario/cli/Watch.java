@@ -22,6 +22,7 @@ final class Watch implements Run.Watcher, AutoCloseable {
     private final Gauge gauge;
 
     private Ticker ticker;
+    private volatile Running running;
     private Progress before;
     private volatile String phase = RUNNING;
 
@@ -35,7 +36,12 @@ final class Watch implements Run.Watcher, AutoCloseable {
     @Override
     public void runs(Running simulation) {
         before = simulation.progress();
-        ticker = new Ticker(err, gauge, () -> progress(simulation), simulation::interrupt);
+        running = simulation;
+        if (ticker == null) {
+            ticker = new Ticker(err, gauge, () -> progress(running), () -> running.interrupt());
+        } else if (ticker.isInterrupted()) { // The run is repeated in another JVM.
+            simulation.interrupt();
+        }
     }
 
     @Override

@@ -25,6 +25,11 @@ final class JobMain {
         NOW
     }
 
+    /// Said before what has come of a job, which may take long to send.
+    enum Finished {
+        NOW
+    }
+
     /// What has come of a job: a value, or what was thrown.
     record Done(Object what, boolean isThrown) {
 
@@ -47,6 +52,8 @@ final class JobMain {
                 System.err); // Whatever else is printed here must not get between the answers.
         var answers = Wire.to(new BufferedOutputStream(out));
         answers.flush();
+        // Ctrl-C reaches all processes of a terminal. The other side interrupts the job.
+        Signals.handle("INT", () -> {});
         var main = new JobMain(answers);
         start("jobs", main::listen);
         start("progress", main::report);
@@ -72,6 +79,7 @@ final class JobMain {
         }
         synchronized (this) { // after which nothing is said of its progress
             running = null;
+            answers.send(Finished.NOW);
             answers.send(done);
         }
     }

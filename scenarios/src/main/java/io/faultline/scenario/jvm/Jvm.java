@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -30,6 +31,12 @@ final class Jvm implements AutoCloseable {
 
     /// The exit code of a process that got the signal `KILL`.
     private static final int KILLED = 137;
+
+    /// What the exit code of a process is above if a signal has ended it.
+    private static final int SIGNALLED = 128;
+
+    /// How long a job has to stop after an interrupt, in seconds.
+    private static final int STOPS_WITHIN = 5;
 
     private final Process process;
     private final Wire.Out jobs;
@@ -91,15 +98,19 @@ final class Jvm implements AutoCloseable {
     /// @throws LostJvmException if the JVM ends first
     Done run(Job<?> job, Consumer<Running> watcher) {
         isNew = false;
+        Remote running = null;
         try {
             jobs.send(job);
-            Remote running = null;
             while (true) {
                 var said = answers.readObject();
                 if (said instanceof Done done) {
                     return done;
                 }
-                if (running == null) {
+                if (said == JobMain.Finished.NOW) {
+                    if (running != null) {
+                        running.isFinished = true;
+                    }
+                } else if (running == null) {
                     running = new Remote((Progress) said);
                     watcher.accept(running);
                 } else {
@@ -107,6 +118,9 @@ final class Jvm implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
+            if (running != null && running.isInterrupted) {
+                throw new AbandonedJobException(e);
+            }
             throw lost(e);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("this JVM lacks a class that the other one has", e);
@@ -133,12 +147,13 @@ final class Jvm implements AutoCloseable {
             synchronized (complaints) {
                 return new LostJvmException(
                         hasEnded ? ended(code) : "has sent something else than results",
+                        hasEnded && code > SIGNALLED,
                         List.copyOf(complaints),
                         cause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new LostJvmException("has ended", List.of(), cause);
+            return new LostJvmException("has ended", false, List.of(), cause);
         }
     }
 
@@ -158,6 +173,8 @@ final class Jvm implements AutoCloseable {
     /// A simulation in the other JVM.
     private final class Remote implements Running {
         private volatile Progress progress;
+        private volatile boolean isInterrupted;
+        private volatile boolean isFinished;
 
         Remote(Progress progress) {
             this.progress = progress;
@@ -168,8 +185,19 @@ final class Jvm implements AutoCloseable {
             return progress;
         }
 
+        /// A JVM that spends all its time collecting garbage, or in one long call, is killed.
         @Override
         public void interrupt() {
+            if (isFinished) {
+                return;
+            }
+            isInterrupted = true;
+            CompletableFuture.delayedExecutor(STOPS_WITHIN, TimeUnit.SECONDS)
+                    .execute(() -> {
+                        if (!isFinished) {
+                            process.destroyForcibly();
+                        }
+                    });
             try {
                 jobs.send(JobMain.Interrupt.NOW);
             } catch (IOException e) {

@@ -7,17 +7,21 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// JVMs that do jobs, one at a time each. They stay, since those that have done some are much
 /// faster.
 public final class Jvms {
 
-    private final List<String> options;
+    /// How often a job is started whose JVM is killed each time.
+    private static final int ATTEMPTS = 3;
+
+    private final Supplier<List<String>> options;
     private final Deque<Jvm> idle = new ArrayDeque<>();
 
-    /// @param options for each of them, beside the class path of this one
-    public Jvms(List<String> options) {
-        this.options = List.copyOf(options);
+    /// @param options for each of them, beside the class path of this one; asked for at each start
+    public Jvms(Supplier<List<String>> options) {
+        this.options = options;
     }
 
     /// Has a job done in one of them that has nothing to do, or in a new one, and waits for what
@@ -28,10 +32,12 @@ public final class Jvms {
     ///   tells; else that is given up
     /// @param isShort whether the job had too little memory. What earlier jobs have left there can
     ///   be the cause, so it is done again in a JVM that has done none
-    /// @throws LostJvmException if the JVM ends before the job does
+    /// @throws LostJvmException if the JVM ends before the job does. If a signal has killed it, the
+    ///   job is first repeated in another one
+    /// @throws AbandonedJobException if the job was interrupted and did not stop
     public <T> T run(
             Job<T> job, Consumer<Running> watcher, Predicate<T> isOver, Predicate<T> isShort) {
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             var jvm = take();
             boolean isNew = jvm.isNew();
             boolean isFree = false;
@@ -40,6 +46,10 @@ public final class Jvms {
                 isFree = isOver.test(value) && !isShort.test(value);
                 if (isNew || !isShort.test(value)) {
                     return value;
+                }
+            } catch (LostJvmException lost) {
+                if (!lost.wasKilled() || attempt >= ATTEMPTS) {
+                    throw lost;
                 }
             } finally {
                 if (isFree) {
@@ -53,6 +63,11 @@ public final class Jvms {
         }
     }
 
+    /// A pool with the same options and no JVM yet.
+    public Jvms fresh() {
+        return new Jvms(options);
+    }
+
     private Jvm take() {
         synchronized (idle) {
             while (!idle.isEmpty()) {
@@ -63,7 +78,7 @@ public final class Jvms {
             }
         }
         try {
-            return new Jvm(options);
+            return new Jvm(options.get());
         } catch (IOException e) {
             throw new UncheckedIOException("no further JVM can be started", e);
         }

@@ -7,9 +7,11 @@ import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// A JVM that does jobs may end at any time.
@@ -24,6 +26,15 @@ class JvmsTest {
             System.err.println("a last line");
             Runtime.getRuntime().halt(code);
             return "";
+        }
+    }
+
+    private record Endless() implements Job<String> {
+
+        @Override
+        public String run(Consumer<Running> watcher) {
+            watcher.accept(new Begun());
+            return new CompletableFuture<String>().join();
         }
     }
 
@@ -52,7 +63,7 @@ class JvmsTest {
     @Test
     void whoeverWaitsForAJobHearsHowItsJvmHasEnded() {
         var simulations = new ArrayList<Running>();
-        var jvms = new Jvms(List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new Jvms(() -> List.of("-XX:TieredStopAtLevel=1"));
         assertThatThrownBy(() -> jvms.run(new Fatal(3), simulations::add, _ -> true, _ -> false))
                 .isInstanceOf(LostJvmException.class)
                 .hasMessageContainingAll("has ended with exit code 3", "a last line");
@@ -62,10 +73,21 @@ class JvmsTest {
 
     @Test
     void whatEarlierJobsMayHaveSpoiledIsDoneAgainInANewJvm() {
-        var jvms = new Jvms(List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new Jvms(() -> List.of("-XX:TieredStopAtLevel=1"));
         assertThat(count(jvms, false)).isEqualTo(1);
         assertThat(count(jvms, false)).isEqualTo(2);
         assertThat(count(jvms, true)).isEqualTo(1);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "validation",
+            matches = "true",
+            disabledReason = "waits five seconds")
+    void aJobThatIgnoresAnInterruptIsKilled() {
+        var jvms = new Jvms(() -> List.of("-XX:TieredStopAtLevel=1"));
+        assertThatThrownBy(() -> jvms.run(new Endless(), Running::interrupt, _ -> true, _ -> false))
+                .isInstanceOf(AbandonedJobException.class);
     }
 
     private static int count(Jvms jvms, boolean isShort) {

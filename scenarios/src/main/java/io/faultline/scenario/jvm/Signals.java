@@ -1,4 +1,4 @@
-package io.faultline.scenario.cli;
+package io.faultline.scenario.jvm;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -8,7 +8,7 @@ import java.util.Map;
 ///
 /// By reflection, because the compiler cannot be kept from warning of `sun.misc.Signal`, of which
 /// nothing in `java.base` that may be used takes the place.
-final class Signals {
+public final class Signals {
 
     /// What a shell adds to the number of a signal for an exit code.
     private static final int SIGNALLED = 128;
@@ -19,7 +19,7 @@ final class Signals {
     /// first one began.
     ///
     /// @param last what is done before
-    static void haltNext(Runnable last) {
+    public static void haltNext(Runnable last) {
         Map.of("INT", 2, "TERM", 15)
                 .forEach((name, number) ->
                         handle(
@@ -33,7 +33,7 @@ final class Signals {
     /// From now on. Where signals are left to another program, as with `-Xrs`, nothing changes.
     ///
     /// @param name the name of a signal, such as `TERM`
-    static void handle(String name, Runnable action) {
+    public static void handle(String name, Runnable action) {
         try {
             var signal = Class.forName("sun.misc.Signal");
             var handler = Class.forName("sun.misc.SignalHandler");

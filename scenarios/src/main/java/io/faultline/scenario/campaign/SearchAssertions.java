@@ -1,0 +1,88 @@
+package io.faultline.scenario.campaign;
+
+import io.faultline.model.Changed;
+import io.faultline.report.JsonObject;
+import io.faultline.report.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.Run;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The assertions of the Antithesis SDK that some run of a search must satisfy: a `sometimes` must
+/// be true, a `reachable` or an `always` must be reached. No single run is inconclusive for them.
+///
+/// @param runs how many runs satisfied each, by name
+public record SearchAssertions(SortedMap<String, Long> runs) {
+
+    static final SearchAssertions NONE = new SearchAssertions(new TreeMap<>());
+
+    public SearchAssertions {
+        runs = Collections.unmodifiableSortedMap(new TreeMap<>(runs));
+    }
+
+    /// @param satisfied whether one run satisfied each
+    static SearchAssertions of(Map<String, Boolean> satisfied) {
+        var runs = new TreeMap<String, Long>();
+        satisfied.forEach((name, isSatisfied) -> runs.put(name, isSatisfied ? 1L : 0L));
+        return new SearchAssertions(runs);
+    }
+
+    /// A run whose verdict leaves these assertions to the search.
+    Run defer(Run run) {
+        var judgements = run.result().verdict().judgements().stream().map(this::defer).toList();
+        return new Run(Changed.in(run.result(), "verdict", new Verdict(judgements)), run.remains());
+    }
+
+    private Judgement defer(Judgement judgement) {
+        return judgement.isVacuous() && runs.containsKey(judgement.name())
+                ? new Judgement(
+                        judgement.name(), judgement.concern(), Answer.HELD, "left to the search")
+                : judgement;
+    }
+
+    SearchAssertions merge(SearchAssertions other) {
+        if (other.runs.isEmpty()) {
+            return this;
+        }
+        var both = new TreeMap<>(runs);
+        other.runs.forEach((name, count) -> both.merge(name, count, Long::sum));
+        return new SearchAssertions(both);
+    }
+
+    /// Those that no run satisfied.
+    List<String> unsatisfied() {
+        return runs.keySet().stream().filter(name -> runs.get(name) == 0).toList();
+    }
+
+    /// A sentence about all of them; nothing if there are none.
+    Optional<String> sentence() {
+        var missing = unsatisfied();
+        return Optional.of(
+                        "%s of %s satisfied by some run%s"
+                                .formatted(
+                                        Quantity.count(runs.size() - missing.size()),
+                                        Quantity.count(runs.size()),
+                                        missing.isEmpty()
+                                                ? ""
+                                                : "; by none: " + String.join(", ", missing)))
+                .filter(_ -> !runs.isEmpty());
+    }
+
+    Optional<List<JsonObject>> json() {
+        return Optional.of(
+                        runs.entrySet().stream()
+                                .map(it ->
+                                        new JsonObject()
+                                                .with("name", it.getKey())
+                                                .with("runs", it.getValue()))
+                                .toList())
+                .filter(_ -> !runs.isEmpty());
+    }
+}

@@ -1,0 +1,69 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.BuildManifest;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Keeps the runs of different builds of the user's code out of one campaign: a seed that was clean
+/// for one build says nothing about another.
+final class SameBuild {
+
+    private final List<Scenario> scenarios;
+    private final PrintWriter err;
+    private final BuildManifest atStart;
+
+    SameBuild(List<Scenario> scenarios, PrintWriter err) {
+        this.scenarios = List.copyOf(scenarios);
+        this.err = err;
+        this.atStart = now();
+    }
+
+    private BuildManifest now() {
+        return BuildManifest.of(scenarios.stream());
+    }
+
+    /// Refuses the runs in a directory if they are of another build.
+    void check(Path results) throws IOException {
+        var stored = BuildManifest.in(results);
+        var changes = stored.flatMap(it -> it.changesIn(atStart));
+        if (changes.isPresent()) {
+            throw new Misuse(
+                    "the runs in %s are of another build: %s; restore that build, or start again with --out"
+                            .formatted(results, changes.get()));
+        }
+        if (stored.isEmpty() && !atStart.files().isEmpty()) {
+            err.println(
+                    "faultline: %s does not record which build its runs are of; they count as runs of this one"
+                            .formatted(results));
+        }
+    }
+
+    void store(Path results) throws IOException {
+        atStart.write(results);
+    }
+
+    /// Whether nothing was rebuilt while the campaign ran. Otherwise this warns, and marks the runs
+    /// so that they cannot be resumed or merged.
+    boolean hasLasted(Path results) throws IOException {
+        BuildManifest atEnd;
+        try {
+            atEnd = now();
+        } catch (IllegalArgumentException | UncheckedIOException _) {
+            atEnd = new BuildManifest(List.of()); // A jar is gone, or a source does not compile.
+        }
+        var changes = atStart.changesIn(atEnd);
+        if (changes.isPresent()) {
+            atStart.and(atEnd).write(results);
+            err.println(
+                    "faultline: these runs may be of different builds, so they are inconclusive:"
+                            + " while they ran, "
+                            + changes.get());
+        }
+        return changes.isEmpty();
+    }
+}

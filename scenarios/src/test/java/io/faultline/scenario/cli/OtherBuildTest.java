@@ -1,0 +1,130 @@
+package io.faultline.scenario.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+
+/// Results know the build of the programs that they are of.
+class OtherBuildTest {
+
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: build
+            programs:
+              server: { main: Server.java, classPath: lib.jar, files: conf }
+            phases: { chaos: 1s }
+            expect: { observed: [{ printed: { line: sound } }] }
+            """;
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void writeProject() throws IOException {
+        Files.writeString(folder.resolve("build.yaml"), SCENARIO);
+        Files.writeString(
+                folder.resolve("Server.java"),
+                "class Server { static void main() { IO.println(new Store()); } }");
+        store("sound");
+        Files.writeString(
+                Files.createDirectory(folder.resolve("conf")).resolve("server.conf"), "sync=yes");
+        jar("1", 0);
+    }
+
+    private void store(String state) throws IOException {
+        Files.writeString(
+                folder.resolve("Store.java"),
+                "class Store { public String toString() { return \"" + state + "\"; } }");
+    }
+
+    private void jar(String version, long time) throws IOException {
+        try (var jar = new JarOutputStream(Files.newOutputStream(folder.resolve("lib.jar")))) {
+            var entry = new JarEntry("version");
+            entry.setTime(time);
+            jar.putNextEntry(entry);
+            jar.write(version.charAt(0));
+        }
+    }
+
+    private Cli faultline(String command, String... options) {
+        return Cli.run(
+                Stream.concat(Stream.of(command, at("build.yaml")), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private String at(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private void search() {
+        assertThat(faultline("search", "--seeds", "1", "--out", at("results")).code()).isZero();
+    }
+
+    private Cli resume() {
+        return faultline("search", "--seeds", "1", "--resume", at("results"));
+    }
+
+    private static void assertRefused(Cli command, String reason) {
+        assertThat(command.err()).contains("are of another build", reason);
+        assertThat(command.code()).isEqualTo(Exit.USAGE);
+    }
+
+    @Test
+    void resumeAndMergeRefuseRunsOfAChangedSource() throws IOException {
+        search();
+        store("broken");
+        assertRefused(resume(), "Store.java has changed");
+        assertRefused(
+                faultline("search", "--seeds", "1", "--merge", at("results"), "--out", at("all")),
+                "Store.java has changed");
+    }
+
+    @Test
+    void resumeRefusesRunsOfAChangedJarOrOfOtherFiles() throws IOException {
+        search();
+        jar("2", 0);
+        Files.move(folder.resolve("conf/server.conf"), folder.resolve("conf/other.conf"));
+        assertRefused(resume(), "lib.jar has changed");
+        assertThat(resume().err()).contains("other.conf is new", "server.conf is no longer used");
+    }
+
+    @Test
+    void resumeAcceptsAJarThatWasRebuiltFromTheSameFilesAndAnUnusedSource() throws IOException {
+        search();
+        jar("1", 1_800_000_000_000L);
+        Files.writeString(folder.resolve("Notes.java"), "class Notes {}");
+        assertThat(resume().code()).isZero();
+    }
+
+    @Test
+    void aSweepRefusesRunsOfAnotherBuild() throws IOException {
+        var vary = "--vary=phases.chaos=1s,2s";
+        assertThat(faultline("sweep", vary, "--repeat", "1", "--out", at("results")).code())
+                .isZero();
+        store("broken");
+        assertRefused(
+                faultline("sweep", vary, "--repeat", "1", "--resume", at("results")),
+                "Store.java has changed");
+    }
+
+    @Test
+    void replayExplainAndShrinkNameWhatHasChanged() throws IOException {
+        store("broken");
+        assertThat(faultline("run", "--out", at("results")).code()).isOne();
+        store("sound");
+        for (var command : new String[] {"replay", "explain", "shrink"}) {
+            var again = Cli.run(command, at("results"));
+            assertThat(again.err()).as(command).contains("Store.java has changed");
+            assertThat(again.code()).as(command).isEqualTo(Exit.NOT_REPEATABLE);
+        }
+    }
+}

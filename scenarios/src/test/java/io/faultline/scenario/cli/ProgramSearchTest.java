@@ -1,0 +1,158 @@
+package io.faultline.scenario.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicReference;
+import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.fault.OwnRole;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// A search of programs reports only failures that reproduce, and survives slow runs and killed
+/// workers.
+class ProgramSearchTest {
+
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: workers
+            programs:
+              server: { main: "%s", arguments: ["%s"] }
+            phases: { chaos: %s }
+            faults: [{ at: 100ms, for: 100ms, kill: { nodes: %s } }, { at: 500ms, for: 1ms, pause: { nodes: [server] } }]
+            expect: { observed: [{ count: 1, program-started: {} }] }
+            """;
+
+    @TempDir private Path folder;
+
+    /// Wakes up as often as its argument says, in milliseconds.
+    static class Server {
+
+        public static void main(String[] args) throws InterruptedException {
+            System.out.println("12:00:00 INFO listening");
+            while (true) {
+                Thread.sleep(Long.parseLong(args[0]));
+            }
+        }
+    }
+
+    /// State that leaks from one run to the next: no node has this role in the first run of a JVM.
+    record Warm() implements OwnRole {
+
+        private static final AtomicReference<World> FIRST = new AtomicReference<>();
+
+        @Override
+        public boolean isPlayedBy(Node node, World world) {
+            FIRST.compareAndSet(null, world);
+            return FIRST.get() != world;
+        }
+    }
+
+    /// Ends its JVM as `SIGKILL` does, until a file says that it has done so often enough.
+    record Killer() implements OwnRole {
+
+        private static final Path LEFT = Path.of("target/kills-left");
+
+        @Override
+        public boolean isPlayedBy(Node node, World world) {
+            try {
+                int left = Integer.parseInt(Files.readString(LEFT));
+                if (left > 0) {
+                    Files.writeString(LEFT, Integer.toString(left - 1));
+                    Runtime.getRuntime().halt(137);
+                }
+                return false;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private static String escaped(Class<?> type) {
+        return type.getName().replace("$", "$$");
+    }
+
+    private void write(int period, String chaos, String killed) throws IOException {
+        Files.writeString(
+                folder.resolve("workers.yaml"),
+                SCENARIO.formatted(escaped(Server.class), period, chaos, killed));
+    }
+
+    private static String role(Class<? extends OwnRole> type) {
+        return "{ role: \"" + escaped(type) + "\" }";
+    }
+
+    private Cli search(String where, String... options) {
+        var fixed =
+                Stream.of(
+                        "search",
+                        folder.resolve("workers.yaml").toString(),
+                        "--jobs",
+                        "1",
+                        "--recheck",
+                        "0%",
+                        where,
+                        folder.resolve("results").toString());
+        return Cli.run(Stream.concat(fixed, Stream.of(options)).toArray(String[]::new));
+    }
+
+    @Test
+    void aFailureThatAFreshJvmDoesNotReproduceIsReportedAsSuch() throws IOException {
+        write(1000, "1s", role(Warm.class));
+        // Of so many runs, two share one of the few JVMs that the tests have.
+        var search = search("--out", "--seeds", "1..8", "--stop-on", "first");
+        assertThat(search.out()).contains("not repeatable", "went differently in a fresh JVM");
+        assertThat(search.code()).isEqualTo(Exit.NOT_REPEATABLE);
+    }
+
+    @Test
+    void aFailureThatAFreshJvmReproducesIsAViolation() throws IOException {
+        write(1000, "1s", "[server]");
+        var search = search("--out", "--seeds", "1..2");
+        assertThat(search.out()).contains("2 × violated", "was rerun in a fresh JVM");
+        assertThat(search.code()).isOne();
+    }
+
+    @Test
+    void aSeedThatTakesTooLongIsInconclusiveAndRunsAgainOnResume() throws IOException {
+        write(1, "1000d", "{ role: coordinator }");
+        var search = search("--out", "--seeds", "1", "--run-timeout", "200ms");
+        assertThat(search.out()).contains("not finished after 200", "raise --run-timeout");
+        assertThat(search.code()).isEqualTo(Exit.NOTHING);
+        assertThat(search("--resume", "--seeds", "1", "--run-timeout", "300ms").out())
+                .contains("not finished after 300");
+        assertThat(Files.readAllLines(folder.resolve("results/runs.ndjson"))).hasSize(1);
+    }
+
+    @Test
+    void aRunWhoseWorkerIsKilledIsRepeatedAtOnceAndThenOnResume() throws IOException {
+        write(1000, "1s", role(Killer.class));
+        Files.writeString(Killer.LEFT, "4");
+        var search = search("--out", "--seeds", "1");
+        assertThat(search.out()).contains("it was killed");
+        assertThat(search.code()).isEqualTo(Exit.INTERNAL);
+        assertThat(Killer.LEFT).hasContent("1");
+        assertThat(search("--resume", "--seeds", "1").code()).isZero();
+    }
+
+    @Test
+    void replayShowsLogLinesOfEveryLevel() throws IOException {
+        write(1000, "1s", "[server]");
+        assertThat(
+                        Cli.run(
+                                        "replay",
+                                        folder.resolve("workers.yaml").toString(),
+                                        "--from",
+                                        "150ms")
+                                .out())
+                .contains("12:00:00 INFO listening");
+    }
+}
