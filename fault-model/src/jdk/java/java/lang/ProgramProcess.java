@@ -3,6 +3,7 @@ package java.lang;
 import io.faultline.jdk.InPlaceOf;
 
 import java.lang.reflect.Opened;
+import java.util.Map;
 
 /// What a program is told about itself as a process.
 public final class ProgramProcess {
@@ -14,6 +15,14 @@ public final class ProgramProcess {
     @InPlaceOf(value = ProcessHandleImpl.class, forPrograms = true)
     public static ProcessHandleImpl current() {
         return new ProcessHandleImpl(ProgramThreads.jvm().pid(), 0);
+    }
+
+    /// What a `ProcessBuilder` starts from: a copy of the program's variables, not the JVM's.
+    @InPlaceOf(value = ProcessEnvironment.class, forPrograms = true)
+    public static Map<String, String> environment() {
+        var copy = ProcessEnvironment.emptyEnvironment(0);
+        copy.putAll(System.getenv());
+        return copy;
     }
 
     // No other processes are on its machine, and nothing is known of it but its number.

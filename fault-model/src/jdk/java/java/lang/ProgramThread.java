@@ -84,7 +84,11 @@ public class ProgramThread extends VirtualThread {
             Runnable task,
             String name,
             int characteristics) {
-        super(jvm, name != null ? name : newName(), characteristics, body);
+        super(
+                ProgramThreads.scheduler(jvm),
+                name != null ? name : newName(),
+                characteristics,
+                body);
         body.thread = this;
         this.target = task;
         var parent = currentThread();

@@ -12,6 +12,7 @@ import jdk.internal.vm.annotation.ChangesCurrentThread;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -25,6 +26,9 @@ public final class ProgramThreads {
 
     /// The threads that initialise classes of the JDK; null if there are none.
     private static List<VirtualThread> initialising;
+
+    /// What each entry of [#initialising] gets back afterwards.
+    private static List<SavedThreadState> saved;
 
     private ProgramThreads() {}
 
@@ -56,16 +60,20 @@ public final class ProgramThreads {
     public static void initialise() {
         if (Thread.currentThread() instanceof VirtualThread thread && jvm(thread) != null) {
             if (initialising == null) {
+                saved = new ArrayList<>();
                 initialising = new ArrayList<>();
             }
             initialising.add(thread);
+            saved.add(new SavedThreadState(thread));
         }
     }
 
     /// It has done so.
     public static void initialised() {
         if (Thread.currentThread() instanceof VirtualThread thread && jvm(thread) != null) {
-            initialising.remove(thread);
+            int innermost = initialising.lastIndexOf(thread);
+            initialising.remove(innermost);
+            saved.remove(innermost).restore();
             if (initialising.isEmpty()) {
                 initialising = null;
             }
@@ -213,6 +221,21 @@ public final class ProgramThreads {
         return jvm() == null
                 ? InnocuousThread.newThread(name, task, priority)
                 : new ProgramThread(task, "Cleaner");
+    }
+
+    /// These threads close a program's idle connections.
+    @InPlaceOf(value = InnocuousThread.class, in = "sun.net.www.http.")
+    @InPlaceOf(value = InnocuousThread.class, in = "com.sun.jndi.ldap.")
+    public static Thread newSystemThread(String name, Runnable task) {
+        return jvm() == null
+                ? InnocuousThread.newSystemThread(name, task)
+                : new ProgramThread(null, task, name, 0, false);
+    }
+
+    /// Returns the scheduler for a new thread, or null if it inherits its parent's. A thread that a
+    /// JDK initialiser creates belongs to the JVM, not to the program that happened to be first.
+    static Executor scheduler(SimulatedJvm given) {
+        return given == null && jvm() != anyJvm() ? VirtualThread.DEFAULT_SCHEDULER : given;
     }
 
     /// Threads are numbered in each program.

@@ -25,6 +25,14 @@ public final class ProgramRandom {
         }
     }
 
+    /// The generator still validates the parameters, but its output is replaced.
+    @InPlaceOf(SecureRandomSpi.class)
+    public static void engineNextBytes(
+            SecureRandomSpi spi, byte[] bytes, SecureRandomParameters parameters) {
+        spi.engineNextBytes(bytes, parameters);
+        fill(bytes);
+    }
+
     @InPlaceOf(SecureRandomSpi.class)
     public static byte[] engineGenerateSeed(SecureRandomSpi spi, int count) {
         var bytes = new byte[count];

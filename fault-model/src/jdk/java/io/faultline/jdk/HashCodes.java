@@ -1,6 +1,8 @@
 package io.faultline.jdk;
 
+import jdk.internal.loader.ClassLoaders;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.misc.VM;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -10,8 +12,9 @@ import java.util.Map;
 /// The JVM draws them by chance when they are first asked for, and keeps them in the header of the
 /// object. They decide in which order a `HashMap` has such objects, and are printed. So those of a
 /// program come from its seed, the name of the class, and how many objects of that class have one
-/// already. Objects of the JDK that are for all programs get theirs in the first run only; that
-/// changes nothing for those of other classes.
+/// already. Constants of the JDK, which all programs share, get theirs from their names. Other
+/// shared objects get theirs in the first run only; that changes nothing for those of other
+/// classes.
 public final class HashCodes {
 
     /// Where the header of an object has the hash code, and what is in its last bits while a
@@ -24,7 +27,38 @@ public final class HashCodes {
 
     private static final int ODD = 0x9E37_79B9;
 
+    /// The result of [#areKnown] once [#fix] has needed it: 1 or -1.
+    private static int layout;
+
     private HashCodes() {}
+
+    /// Gives an object in a static field of the JDK its hash code, unless it has one.
+    ///
+    /// @param name the hash code of the field's name
+    public static void fix(Object constant, int name) {
+        if (constant == null || VM.initLevel() < 1 || constant.getClass().isHidden()) {
+            return;
+        }
+        if (layout == 0) {
+            layout = areKnown() ? 1 : -1;
+        }
+        var unsafe = Unsafe.getUnsafe();
+        long header = unsafe.getLong(constant, 0L);
+        if (layout > 0 && (header & TAG) != IN_MONITOR && (header >>> SHIFT & MASK) == 0) {
+            unsafe.compareAndSetLong(constant, 0L, header, header | (long) mixed(name) << SHIFT);
+        }
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        var loader = type.getClassLoader();
+        return loader == null || loader == ClassLoaders.platformClassLoader();
+    }
+
+    /// A lambda of the JDK that captures nothing, such as `Function.identity()`, exists once per
+    /// JVM.
+    private static boolean isSharedLambda(Class<?> type) {
+        return type.isHidden() && isOfJdk(type) && type.getDeclaredFields().length == 0;
+    }
 
     /// Whether this JVM keeps them where this class looks for them.
     static boolean areKnown() {
@@ -53,10 +87,12 @@ public final class HashCodes {
                 return known;
             }
             var jvm = ProgramThreads.jvm();
-            if (jvm == null) {
+            var type = object.getClass();
+            boolean isShared = isSharedLambda(type);
+            if (jvm == null && !isShared) {
                 return System.identityHashCode(object);
             }
-            int code = jvm.hashCodes().next(object.getClass());
+            int code = isShared ? mixed(common(type).hashCode()) : jvm.hashCodes().next(type);
             if (unsafe.compareAndSetLong(object, 0L, header, header | (long) code << SHIFT)) {
                 return code;
             }
@@ -80,7 +116,7 @@ public final class HashCodes {
         if (object == null) {
             return 0;
         }
-        if (object instanceof Enum<?> constant && object.getClass().getClassLoader() == null) {
+        if (object instanceof Enum<?> constant && isOfJdk(object.getClass())) {
             return ofCommon(constant);
         }
         return object instanceof Class<?> || object instanceof Module

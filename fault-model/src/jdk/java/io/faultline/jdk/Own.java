@@ -2,8 +2,7 @@ package io.faultline.jdk;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.Map;
-import java.util.Properties;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Reads and writes the [static fields][OwnField] that each program has for itself. The code of the
@@ -16,13 +15,15 @@ public final class Own {
     /// can make this.
     private static final class Makers {
 
+        private static final SortedMap<String, Method> BY_FIELD = all();
+
         /// In the order of the names of the fields.
-        private static final Method[] ALL = all().values().toArray(Method[]::new);
+        private static final Method[] ALL = BY_FIELD.values().toArray(Method[]::new);
 
         /// In the place of null, which means that there is no value yet.
         private static final Object NULL = new Object();
 
-        private static Map<String, Method> all() {
+        private static SortedMap<String, Method> all() {
             var makers = new TreeMap<String, Method>();
             for (var method : OwnFields.class.getDeclaredMethods()) {
                 for (var field : method.getAnnotationsByType(OwnField.class)) {
@@ -38,13 +39,25 @@ public final class Own {
     ///
     /// @return room for the fields of one
     static Object[] fields() {
-        return new Object[Makers.ALL.length];
+        var fields = new Object[Makers.ALL.length + 1];
+        fields[Makers.ALL.length] = new ProcessStatics();
+        return fields;
+    }
+
+    /// Returns the fields that a process initialises with the JDK's own code.
+    static ProcessStatics statics(SimulatedJvm jvm) {
+        var fields = jvm.fields();
+        return (ProcessStatics) fields[fields.length - 1];
+    }
+
+    /// Returns the number of a field, by its full name.
+    static int indexOf(String field) {
+        return Makers.BY_FIELD.headMap(field).size();
     }
 
     /// What a program has in a field; outside of programs, what the JVM has there.
     public static Object get(Object ofJvm, int field) {
-        // A class of the JDK may be told something by properties when it is initialised.
-        var jvm = ofJvm instanceof Properties ? ProgramThreads.anyJvm() : ProgramThreads.jvm();
+        var jvm = ProgramThreads.jvm();
         if (jvm == null) {
             return ofJvm;
         }

@@ -1,14 +1,20 @@
 package io.faultline.jdk;
 
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Opened;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ProgramPools;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,15 +24,17 @@ import javax.net.ssl.SSLContext;
 
 /// The static fields of the JDK that a program has for itself, and what is in them at its start.
 ///
-/// Those are here by which programs would see each other, or a run what an earlier one did in the
-/// same JVM. Caches of what never changes are not.
-final class OwnFields {
+/// The JDK's initialisers cannot produce these values for a process. The fields that they can
+/// initialise are in `per-process-statics.txt`.
+public final class OwnFields {
+
+    private static final String SECURITY_LOGGER = "jdk.internal.event.EventHelper.securityLogger";
 
     private OwnFields() {}
 
     @OwnField("java.lang.System.props")
     static Properties properties(Object ofJvm) {
-        return ProgramThreads.anyJvm().properties((Properties) ofJvm);
+        return ProgramThreads.jvm().properties((Properties) ofJvm);
     }
 
     @OwnField("java.lang.ProcessEnvironment.theUnmodifiableEnvironment")
@@ -52,9 +60,15 @@ final class OwnFields {
     @OwnField("java.net.URLConnection.factory")
     @OwnField("java.util.TimeZone.defaultTimeZone")
     @OwnField("java.lang.management.ManagementFactory.platformMBeanServer")
-    @OwnField("java.util.logging.Logging.logManager")
+    @OwnField(SECURITY_LOGGER)
     static Object nothing(Object ofJvm) {
         return null;
+    }
+
+    /// The JDK sets the logger of security events through a `VarHandle`.
+    @InPlaceOf(value = VarHandle.class, in = "jdk.internal.event.EventHelper", forPrograms = true)
+    public static boolean compareAndSet(VarHandle field, Object expected, Object logger) {
+        return Own.put(logger, Own.indexOf(SECURITY_LOGGER));
     }
 
     /// What can be set, and cannot be changed in itself.
@@ -65,7 +79,7 @@ final class OwnFields {
     @OwnField("java.net.URLConnection.fileNameMap")
     @OwnField("javax.net.ssl.HttpsURLConnection.defaultHostnameVerifier")
     @OwnField("javax.net.ssl.HttpsURLConnection.defaultSSLSocketFactory")
-    @OwnField("sun.security.jca.Providers.providerList")
+    @OwnField("java.time.zone.ZoneRulesProvider.ZONE_IDS")
     static Object theSame(Object ofJvm) {
         return ofJvm;
     }
@@ -84,9 +98,26 @@ final class OwnFields {
         return Locale.of(System.getProperty("user.language"), System.getProperty("user.country"));
     }
 
-    @OwnField("java.security.Security.props")
-    static Object copy(Object ofJvm) {
-        return ((Properties) ofJvm).clone();
+    /// Starts with the JVM's time zones, which are expensive to load.
+    @OwnField("java.time.zone.ZoneRulesProvider.ZONES")
+    static Object zones(Object ofJvm) {
+        return new ConcurrentHashMap<>((Map<?, ?>) ofJvm);
+    }
+
+    @OwnField("java.time.zone.ZoneRulesProvider.PROVIDERS")
+    static Object zoneProviders(Object ofJvm) {
+        return new CopyOnWriteArrayList<>((List<?>) ofJvm);
+    }
+
+    /// Starts with the standard levels, which register themselves once per JVM.
+    @OwnField("java.util.logging.Level$KnownLevel.intToLevels")
+    @OwnField("java.util.logging.Level$KnownLevel.nameToLevels")
+    static Object levels(Object ofJvm) {
+        var levels = new HashMap<Object, Object>();
+        for (var entry : ((Map<?, ?>) ofJvm).entrySet()) {
+            levels.put(entry.getKey(), new ArrayList<>((List<?>) entry.getValue()));
+        }
+        return levels;
     }
 
     /// What is empty, and made without anything.

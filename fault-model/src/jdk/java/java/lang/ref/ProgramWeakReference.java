@@ -7,6 +7,8 @@ import io.faultline.jdk.InPlaceOf;
 @InPlaceOf(value = WeakReference.class, in = "java.util.WeakHashMap")
 @InPlaceOf(value = WeakReference.class, in = "java.util.logging.")
 @InPlaceOf(value = WeakReference.class, in = "jdk.internal.net.http.")
+@InPlaceOf(value = WeakReference.class, in = "sun.rmi.transport.")
+@InPlaceOf(value = WeakReference.class, in = "com.sun.jndi.ldap.pool.")
 public class ProgramWeakReference<T> extends WeakReference<T> {
 
     public ProgramWeakReference(T object) {

@@ -28,15 +28,6 @@ import java.util.zip.ZipOutputStream;
 /// What a JVM needs to run programs in virtual time: changed classes of its own JDK, and options.
 public final class PatchedJdk {
 
-    /// Modules of the JDK besides `java.base` that start threads for a program.
-    private static final List<String> OTHERS =
-            List.of(
-                    "java.logging",
-                    "java.management",
-                    "java.net.http",
-                    "jdk.httpserver",
-                    "jdk.management");
-
     private static final List<String> OPTIONS =
             List.of(
                     "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
@@ -71,14 +62,22 @@ public final class PatchedJdk {
                 List.of(
                         PatchedJdk.class,
                         Initialisers.class,
+                        Jdk.class,
+                        PerProcessStatics.class,
+                        Reinitialiser.class,
+                        Statements.class,
                         Natives.class,
                         Opening.class,
                         Redirect.class,
                         Replacements.class)) {
-            try (var in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
-                digest.update(in.readAllBytes());
+            for (var member : type.getNestMembers()) {
+                var file = "/" + member.getName().replace('.', '/') + ".class";
+                try (var in = type.getResourceAsStream(file)) {
+                    digest.update(in.readAllBytes());
+                }
             }
         }
+        FieldList.lines(PerProcessStatics.LIST).forEach(it -> digest.update(it.getBytes(UTF_8)));
         return Runtime.version().feature() + "-" + Long.toHexString(digest.getValue());
     }
 
@@ -90,21 +89,21 @@ public final class PatchedJdk {
         var jdk = new Jdk();
         var added = Added.classes();
         var opening = new Opening(jdk, added);
-        var replacements = new Replacements(added);
+        var replacements = new Replacements(added, jdk::declaringClass);
         var natives = new Natives();
         var redirect = new Redirect(replacements, natives, false, (_, _) -> false);
-        var modules =
-                Stream.concat(Stream.of(Jdk.BASE), OTHERS.stream()).filter(jdk::hasModule).toList();
+        var modules = jdk.simulatedModules();
         modules.forEach(module -> jdk.classes(module).forEach(natives::add));
         for (var module : modules) {
             var changed = new TreeMap<String, byte[]>();
             for (var original : jdk.classes(module)) {
                 var name = original.thisClass().asInternalName();
                 boolean isOpened = opening.classes().contains(name);
-                var type = isOpened ? opening.open(original) : original;
+                var opened = isOpened ? opening.open(original) : original;
+                var type = Reinitialiser.addTo(opened, replacements.statics());
                 var other = redirect.apply(type, name.replace('/', '.'));
                 var more = replacements.addedTo(name);
-                if (other.isPresent() || isOpened || !more.isEmpty()) {
+                if (other.isPresent() || !type.equals(original) || !more.isEmpty()) {
                     var bytes = other.orElseGet(() -> copy(type));
                     changed.put(name, more.isEmpty() ? bytes : with(bytes, more));
                 }
@@ -114,7 +113,7 @@ public final class PatchedJdk {
             }
             write(jar(folder, module), changed);
         }
-        check(opening, replacements, redirect);
+        check(jdk, opening, replacements, redirect);
     }
 
     /// A class with some methods, which take the place of those that it has.
@@ -155,9 +154,7 @@ public final class PatchedJdk {
     /// The options for a JVM that finds the classes in a folder.
     public static List<String> optionsFor(Path folder) {
         var patched =
-                Stream.concat(Stream.of(Jdk.BASE), OTHERS.stream())
-                        .filter(module -> Files.exists(jar(folder, module)))
-                        .toList();
+                Jdk.SIMULATED.stream().filter(module -> Files.exists(jar(folder, module))).toList();
         return Stream.of(
                         patched.stream()
                                 .map(module ->
@@ -170,7 +167,8 @@ public final class PatchedJdk {
                 .toList();
     }
 
-    private static void check(Opening opening, Replacements replacements, Redirect redirect) {
+    private static void check(
+            Jdk jdk, Opening opening, Replacements replacements, Redirect redirect) {
         var unused =
                 replacements
                         .all()
@@ -178,17 +176,25 @@ public final class PatchedJdk {
                         .filter(it -> !it.in().equals(Replacements.PROGRAMS))
                         .map(Replacement::what)
                         .collect(Collectors.toCollection(TreeSet::new));
-        unused.addAll(opening.missing());
-        for (int i = 0; i < replacements.ownFields().size(); i++) {
-            if (!redirect.usedFields().contains(i)) {
-                unused.add(replacements.ownFields().get(i));
-            }
+        replacements.ownFields().stream().filter(it -> !jdk.hasField(it)).forEach(unused::add);
+        if (!jdk.simulatedModules().equals(Jdk.SIMULATED)) {
+            unused.removeIf(what -> !isInPresentPackage(jdk, what));
         }
+        unused.addAll(opening.missing());
         if (!unused.isEmpty()) {
             throw new IllegalStateException(
                     "programs cannot run in virtual time on %s, which has no %s; use JDK 25.0.3"
                             .formatted(Jdk.name(), String.join(", ", unused)));
         }
+    }
+
+    /// Whether this runtime image has the package in which something is replaced.
+    ///
+    /// @param what ends with the name of a member, class or package
+    private static boolean isInPresentPackage(Jdk jdk, String what) {
+        var place = what.substring(what.lastIndexOf(' ') + 1).replace('.', '/');
+        var prefix = place.split("/(?=[A-Z])", 2)[0];
+        return jdk.simulatedClasses().keySet().stream().anyMatch(it -> it.startsWith(prefix));
     }
 
     /// Where the changed classes of a module are: the JVM opens one jar faster than many files.

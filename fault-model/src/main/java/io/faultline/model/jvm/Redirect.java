@@ -16,6 +16,8 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.Superclass;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.InterfaceMethodRefEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -35,11 +37,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 
 /// Has classes call and make what [Replacements] say, in the place of what they name.
 final class Redirect {
 
     private static final String CONSTRUCTOR = "<init>";
+    private static final String HASH_CODE = "hashCode";
+    private static final MethodTypeDesc HASH_OF_OBJECT =
+            MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Object);
+    private static final Pattern HASHED_BY_VALUE =
+            Pattern.compile("Ljava/(lang/String|util/(List|Set|Map|Map\\$Entry));");
 
     /// The JVM does not verify the classes of its JDK, and is told not to verify those of programs:
     /// only that takes stack maps.
@@ -49,25 +57,17 @@ final class Redirect {
                     ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
 
     private static final ClassDesc TIME_SLICE = ClassDesc.of("io.faultline.jdk.TimeSlice");
-    private static final ClassDesc OWN = ClassDesc.of("io.faultline.jdk.Own");
     private static final ClassDesc REFUSAL = ClassDesc.of("io.faultline.jdk.Refusal");
     private static final ClassDesc PROGRAMS = ClassDesc.of("java.lang.ProgramThreads");
     private static final MethodTypeDesc IS_HERE = MethodTypeDesc.of(ConstantDescs.CD_boolean);
     private static final MethodTypeDesc CHECK =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
-    private static final MethodTypeDesc GET =
-            MethodTypeDesc.of(
-                    ConstantDescs.CD_Object, ConstantDescs.CD_Object, ConstantDescs.CD_int);
-    private static final MethodTypeDesc PUT =
-            MethodTypeDesc.of(
-                    ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int);
 
     private final Replacements replacements;
     private final Natives natives;
     private final boolean isInterruptible;
     private final BiPredicate<CodeBuilder, InvokeInstruction> more;
     private final Set<Replacement> used = new HashSet<>();
-    private final Set<Integer> usedFields = new HashSet<>();
 
     /// @param natives knows what native methods may do
     /// @param isInterruptible whether threads of programs can be interrupted between any two steps
@@ -86,11 +86,6 @@ final class Redirect {
     /// The replacements that there was a use for.
     Set<Replacement> used() {
         return used;
-    }
-
-    /// The numbers of the fields of programs that anything reads or writes.
-    Set<Integer> usedFields() {
-        return usedFields;
     }
 
     /// The changed class; empty if nothing in it is replaced.
@@ -128,6 +123,10 @@ final class Redirect {
                                     || natives.isUnknown(
                                             member.owner().asInternalName(),
                                             member.name().stringValue()))
+                    || entry instanceof InterfaceMethodRefEntry method
+                            && method.name().equalsString(HASH_CODE)
+                    || entry instanceof FieldRefEntry field
+                            && replacements.statics().contains(field)
                     || entry instanceof ClassEntry named
                             && replacements.concern(named.asInternalName())) {
                 return true;
@@ -149,14 +148,17 @@ final class Redirect {
         private CodeTransform of(MethodModel method, boolean isProgram) {
             CodeTransform calls = this::replace;
             if (isProgram) {
-                return calls.andThen(CodeTransform.ofStateful(this::loops));
+                return calls.andThen(CodeTransform.ofStateful(this::loops))
+                        .andThen(this::replaceOwnField);
             }
             if (!Initialisers.is(method)) {
                 return calls.andThen(this::replaceOwnField);
             }
             // What a class of the JDK does when it is initialised is for the whole JVM.
             isAny |= Initialisers.isBusy(method);
-            return Initialisers.isBusy(method) ? calls.andThen(Initialisers.bracket()) : calls;
+            return Initialisers.isBusy(method)
+                    ? calls.andThen(Initialisers.bracket(method))
+                    : calls;
         }
 
         private Replacement use(Replacement replacement) {
@@ -167,51 +169,13 @@ final class Redirect {
 
         /// Reads and writes fields of which each program has its own.
         private void replaceOwnField(CodeBuilder to, CodeElement element) {
-            int own =
-                    element instanceof FieldInstruction access
-                                    && (access.opcode() == Opcode.GETSTATIC
-                                            || access.opcode() == Opcode.PUTSTATIC)
-                            ? replacements.ofField(
-                                    access.owner().asInternalName(), access.name().stringValue())
-                            : -1;
-            if (own < 0) {
+            if (element instanceof FieldInstruction access
+                    && (access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC)
+                    && replacements.statics().contains(access.field())) {
+                isAny = true;
+                replacements.statics().redirect(to, access);
+            } else {
                 to.with(element);
-                return;
-            }
-            isAny = true;
-            var access = (FieldInstruction) element;
-            usedFields.add(own);
-            if (access.opcode() == Opcode.GETSTATIC) {
-                to.with(access);
-                box(to, access.typeSymbol());
-                to.loadConstant(own);
-                to.invokestatic(OWN, "get", GET);
-                unbox(to, access.typeSymbol());
-            } else {
-                // No field of two slots is among them.
-                to.dup();
-                box(to, access.typeSymbol());
-                to.loadConstant(own);
-                to.invokestatic(OWN, "put", PUT);
-                to.ifThenElse(isOwn -> isOwn.pop(), isNot -> isNot.with(access));
-            }
-        }
-
-        private void box(CodeBuilder to, ClassDesc type) {
-            if (type.equals(ConstantDescs.CD_boolean)) {
-                to.invokestatic(
-                        ConstantDescs.CD_Boolean,
-                        "valueOf",
-                        MethodTypeDesc.of(ConstantDescs.CD_Boolean, type));
-            }
-        }
-
-        private void unbox(CodeBuilder to, ClassDesc type) {
-            if (type.equals(ConstantDescs.CD_boolean)) {
-                to.checkcast(ConstantDescs.CD_Boolean);
-                to.invokevirtual(ConstantDescs.CD_Boolean, "booleanValue", MethodTypeDesc.of(type));
-            } else {
-                to.checkcast(type);
             }
         }
 
@@ -292,9 +256,8 @@ final class Redirect {
                 other.ifPresent(it -> to.invokespecial(it, CONSTRUCTOR, type));
                 return other.isPresent();
             }
-            if (call.opcode() == Opcode.INVOKESPECIAL && call.name().equalsString("hashCode")) {
+            if (call.opcode() == Opcode.INVOKESPECIAL && call.name().equalsString(HASH_CODE)) {
                 // A class that has one asks for that of Object.
-                var identity = MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Object);
                 isAny |= owner.equals(ConstantDescs.CD_Object);
                 return owner.equals(ConstantDescs.CD_Object)
                         && call(
@@ -302,7 +265,13 @@ final class Redirect {
                                 call,
                                 ClassDesc.of("java.lang.System"),
                                 "identityHashCode",
-                                identity);
+                                HASH_OF_OBJECT);
+            }
+            if (call.opcode() != Opcode.INVOKESPECIAL
+                    && call.opcode() != Opcode.INVOKESTATIC
+                    && mayInheritHashCode(
+                            owner, call.name().stringValue(), type, call.isInterface())) {
+                return call(to, call, ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT);
             }
             boolean isReplaced =
                     call(
@@ -327,6 +296,18 @@ final class Redirect {
             to.loadConstant(name.replace('/', '.') + "." + call.name());
             to.invokestatic(REFUSAL, "unlessOutside", CHECK);
             return false;
+        }
+
+        /// Whether a call that names another type than `Object` can reach `Object.hashCode`. javac
+        /// names an interface since JDK 18; other compilers also name classes.
+        private boolean mayInheritHashCode(
+                ClassDesc owner, String method, MethodTypeDesc type, boolean isInterface) {
+            return method.equals(HASH_CODE)
+                    && type.equals(HASH_OF_OBJECT.dropParameterTypes(0, 1))
+                    && !HASHED_BY_VALUE.matcher(owner.descriptorString()).matches()
+                    && (isInterface
+                            || caller.equals(Replacements.PROGRAMS)
+                                    && !owner.descriptorString().startsWith("Ljava/util/"));
         }
 
         /// Does without a call for which all is on the stack.
@@ -401,6 +382,19 @@ final class Redirect {
             return true;
         }
 
+        private Optional<Replacement> ofHandle(DirectMethodHandleDesc handle) {
+            var type = MethodTypeDesc.ofDescriptor(handle.lookupDescriptor());
+            boolean hasReceiver = !type.equals(handle.invocationType());
+            return hasReceiver
+                            && mayInheritHashCode(
+                                    handle.owner(),
+                                    handle.methodName(),
+                                    type,
+                                    handle.isOwnerInterface())
+                    ? ofMember(ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT)
+                    : ofMember(handle.owner(), handle.methodName(), handle.invocationType());
+        }
+
         private ConstantDesc replaceHandle(ConstantDesc argument) {
             if (!(argument instanceof DirectMethodHandleDesc handle)) {
                 return argument;
@@ -413,7 +407,7 @@ final class Redirect {
                                                 it, handle.invocationType().parameterArray()))
                                 .orElse(handle);
                 case STATIC, INTERFACE_STATIC, VIRTUAL, INTERFACE_VIRTUAL ->
-                        ofMember(handle.owner(), handle.methodName(), handle.invocationType())
+                        ofHandle(handle)
                                 .<ConstantDesc>map(it ->
                                         MethodHandleDesc.ofMethod(
                                                 DirectMethodHandleDesc.Kind.STATIC,

@@ -12,11 +12,11 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.RuntimeInvisibleAnnotationsAttribute;
 import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
+import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +51,8 @@ final class Replacements {
     /// Static fields of which each program has its own, by their full names.
     private final List<String> ownFields;
 
+    private final PerProcessStatics statics;
+
     /// One of them.
     ///
     /// @param what it replaces, for people
@@ -81,7 +83,13 @@ final class Replacements {
     private record Place(
             String type, String member, String in, List<String> except, boolean forPrograms) {}
 
+    /// For the classes of programs.
     Replacements(Map<String, byte[]> added) {
+        this(added, field -> field.owner().asInternalName());
+    }
+
+    /// @param declaringClass resolves a reference to a field, which may name a subclass
+    Replacements(Map<String, byte[]> added, Function<FieldRefEntry, String> declaringClass) {
         ownFields =
                 ClassFile.of().parse(added.get(OWN_FIELDS)).methods().stream()
                         .flatMap(method ->
@@ -93,6 +101,7 @@ final class Replacements {
                         .map(it -> text(it.elements().getFirst().value()))
                         .sorted()
                         .toList();
+        statics = new PerProcessStatics(ownFields, declaringClass);
         for (var bytes : added.values()) {
             var type = ClassFile.of().parse(bytes);
             places(type).forEach(place -> add(type, place));
@@ -216,7 +225,7 @@ final class Replacements {
 
     /// Whether a member could be replaced somewhere: what is asked first, since it is quick.
     boolean concern(String owner, String member) {
-        return members.containsKey(owner + "." + member) || ofField(owner, member) >= 0;
+        return members.containsKey(owner + "." + member);
     }
 
     boolean concern(String type) {
@@ -275,10 +284,8 @@ final class Replacements {
         return additions.getOrDefault(type, List.of());
     }
 
-    /// The number of a static field of which each program has its own; -1 if it is not one.
-    int ofField(String owner, String field) {
-        return Math.max(
-                -1, Collections.binarySearch(ownFields, owner.replace('/', '.') + "." + field));
+    PerProcessStatics statics() {
+        return statics;
     }
 
     /// The fields of which each program has its own.

@@ -1,0 +1,17 @@
+package io.faultline.jdk;
+
+import jdk.internal.misc.VM;
+
+/// Reports empty buffer pools to programs. The JVM's counters include the buffers of all processes,
+/// and fall whenever the real garbage collector runs.
+public final class BufferPools {
+
+    private BufferPools() {}
+
+    @InPlaceOf(value = VM.BufferPool.class, member = "getCount", forPrograms = true)
+    @InPlaceOf(value = VM.BufferPool.class, member = "getMemoryUsed", forPrograms = true)
+    @InPlaceOf(value = VM.BufferPool.class, member = "getTotalCapacity", forPrograms = true)
+    public static long usage(VM.BufferPool pool) {
+        return 0;
+    }
+}

@@ -1,0 +1,36 @@
+package java.lang;
+
+import jdk.internal.loader.ClassLoaders;
+
+/// Separates a program's thread from a JDK initialiser that runs on it.
+///
+/// The initialiser runs once per JVM. It must neither advance nor seed the thread's
+/// `ThreadLocalRandom`, and must not find the program's services through the context class loader.
+final class SavedThreadState {
+
+    private final Thread thread;
+    private final long seed;
+    private final int probe;
+    private final int secondarySeed;
+    private final ClassLoader loader;
+
+    /// Saves the state and replaces it with that of a new thread of the JVM.
+    SavedThreadState(Thread thread) {
+        this.thread = thread;
+        this.seed = thread.threadLocalRandomSeed;
+        this.probe = thread.threadLocalRandomProbe;
+        this.secondarySeed = thread.threadLocalRandomSecondarySeed;
+        this.loader = thread.contextClassLoader;
+        thread.threadLocalRandomSeed = 0;
+        thread.threadLocalRandomProbe = 0;
+        thread.threadLocalRandomSecondarySeed = 0;
+        thread.contextClassLoader = ClassLoaders.appClassLoader();
+    }
+
+    void restore() {
+        thread.threadLocalRandomSeed = seed;
+        thread.threadLocalRandomProbe = probe;
+        thread.threadLocalRandomSecondarySeed = secondarySeed;
+        thread.contextClassLoader = loader;
+    }
+}
