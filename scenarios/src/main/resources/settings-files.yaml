@@ -38,7 +38,7 @@ kubernetes:
   format: yaml
   typical: [clusterDNS, clusterDomain, cgroupDriver, staticPodPath, controllerManager., kubernetesVersion, spec.containers., spec.template., kubeconfig, kube_, kubelet_]
   keys:
-    tolerationSeconds: ["*.kubernetes.io/unreachable.tolerationSeconds", "*.default-unreachable-toleration-seconds", tolerationSeconds]
+    tolerationSeconds: ["*.kubernetes.io/unreachable.tolerationSeconds", "*.tolerations.tolerationSeconds", "*.default-unreachable-toleration-seconds", tolerationSeconds]
 mongodb:
   format: hcl
   typical: [members., settings., protocolVersion, rs., replication., storage., systemLog.]
@@ -47,7 +47,7 @@ orleans:
   typical: [orleans, clusterMembership]
   variables: [Orleans__ClusterMembership__]
   keys:
-    ProbeTimeout: ["*.ClusterMembership.ProbeTimeout", "*.ClusterMembershipOptions.ProbeTimeout", "*.Orleans.ProbeTimeout", options.ProbeTimeout, ProbeTimeout]
+    ProbeTimeout: ["*.ClusterMembership.ProbeTimeout", "*.ClusterMembershipOptions.ProbeTimeout", "*.Orleans.ProbeTimeout", "*.Membership.ProbeTimeout", "*.Clustering.ProbeTimeout", "*.Silo.ProbeTimeout", options.ProbeTimeout, ProbeTimeout]
 patroni:
   format: yaml
   typical: [scope, bootstrap., postgresql., restapi., etcd., etcd3., maximum_lag_on_failover, synchronous_mode, patroni, spec.patroni.]
@@ -85,4 +85,4 @@ zookeeper-sessions:
   typical: [dataDir, clientPort, initLimit, syncLimit, server.1, zoo_, zookeeper]
   variables: [ZOO_, ZOOKEEPER_]
   keys:
-    sessionTimeout: [sessionTimeout, "*.zookeeper.sessionTimeout", "*.zk.sessionTimeout", "*.zookeeper.session.timeout.ms"]
+    sessionTimeout: [sessionTimeout, "*.zookeeper.sessionTimeout", "*.zk.sessionTimeout", "*.curator.sessionTimeout", client.sessionTimeout, "*.zookeeper.session.timeout.ms"]

@@ -50,10 +50,14 @@ public record FileLayout(
                 .toList();
     }
 
-    /// What a parameter is called in an excerpt: the ends of its paths, and its names in scenarios.
+    /// What a parameter is also called in a file without the system's typical keys: its paths below
+    /// other keys, the ends of its paths, and its names in scenarios.
     List<KeyPath> shortPaths(String name, Parameter parameter) {
         var names = new ArrayList<String>();
         for (var key : keys.getOrDefault(name, List.of())) {
+            if (key.contains(".")) {
+                names.add("*." + key);
+            }
             for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
                 names.add(key.substring(dot + 1));
             }

@@ -24,7 +24,7 @@ final class FileValues {
     /// @param all the entries of the file, which it may refer to
     /// @throws IllegalArgumentException if it is no value for the parameter
     static Optional<Amount> read(Parameter parameter, ConfigEntry entry, List<ConfigEntry> all) {
-        var text = resolved(entry.value().strip(), all);
+        var text = resolved(bare(entry.value()), all);
         if (parameter.isDerived() && text.equals("-1")) {
             return Optional.empty();
         } else if (text.contains("$")) {
@@ -40,6 +40,13 @@ final class FileValues {
                             ? parameter.read(lower)
                             : Amount.of(duration(lower).orElseThrow(() -> e)));
         }
+    }
+
+    /// Without a trailing comment and quotes, which people write where a format has none.
+    private static String bare(String value) {
+        var text = value.split("#", 2)[0].strip();
+        boolean isQuoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
+        return isQuoted ? text.substring(1, text.length() - 1) : text;
     }
 
     private static String resolved(String value, List<ConfigEntry> all) {

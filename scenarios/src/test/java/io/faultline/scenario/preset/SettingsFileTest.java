@@ -34,6 +34,9 @@ class SettingsFileTest {
             pekko | application.conf | threshold = 3¶akka.cluster.failure-detector.threshold = 12.0¶akka.remote.watch-failure-detector.threshold = 4 | threshold=12
             pekko | application.conf | include "base"¶slow = 9s¶pekko.cluster.failure-detector { heartbeat-interval = ${slow}, threshold = ${?PATH} }¶pekko.x = ${NOT_SET}§base.conf¶pekko.cluster.failure-detector { threshold = 11, heartbeat-interval = 2s } | heartbeat-interval=9s, threshold=11
             pekko | excerpt.conf | failure-detector { min-std-deviation = 250 } | min-std-deviation=250ms
+            pekko | lifted.conf | shop { pekko.cluster.failure-detector.threshold = 10 } | threshold=10
+            pekko | application.conf | pekko.cluster.failure-detector.min-std-deviation = 1s¶test { pekko.cluster.failure-detector.threshold = 1 } | min-std-deviation=1s
+            zookeeper-sessions | zoo.cfg | dataDir=/z¶tickTime=500 # fast¶maxSessionTimeout="9000" | maxSessionTimeout=9s, tickTime=500ms
             pekko | plain.conf | threshold 10 | threshold=10
             elasticsearch | elasticsearch.yml | cluster:¶  fault_detection:¶    follower_check.timeout: 25s¶    leader_check.timeout: 70s¶indices.recovery.interval: 3s | cluster.fault_detection.follower_check.timeout=25s
             hdfs | hdfs-site.xml | <?xml version="1.0"?>¶<configuration><property><name>dfs.heartbeat.interval</name><description>x</description><value> 4s </value></property>¶<!-- <property><name>dfs.heartbeat.interval</name><value>9</value></property> --></configuration> | dfs.heartbeat.interval=4s
