@@ -19,7 +19,8 @@ public final class Calls {
     /// Makes a call, and tells it.
     ///
     /// @param what an operation, its object, and what it takes, such as `write x 3`
-    /// @param call returns when the service has answered; what it throws may have had an effect
+    /// @param call returns when the service has answered; a call that throws may have had an
+    ///   effect, unless it throws [RefusedException]
     /// @return whether the service has answered
     public static boolean make(String what, Callable<String> call) throws InterruptedException {
         int number = COUNT.incrementAndGet();
@@ -30,6 +31,9 @@ public final class Calls {
             return true;
         } catch (InterruptedException e) {
             throw e;
+        } catch (RefusedException e) {
+            System.out.println("call " + number + " was refused: " + e.getMessage());
+            return false;
         } catch (Exception e) {
             System.out.println("call " + number + " has no answer: " + e);
             return false;

@@ -2,104 +2,79 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.client.Lock;
-import io.faultline.client.Queue;
-import io.faultline.client.Register;
+import io.faultline.scenario.Store.Defect;
 
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.concurrent.Semaphore;
-
-/// Clients that come with Faultline use a service as they say, and their calls are judged.
+/// With the clients that come with Faultline, each check catches a mutant of a service that
+/// crashes, and passes the healthy service under the same crashes.
 class ClientsTest {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final String LINEARIZABLE = "linearizable";
+    private static final String DURABLE = "no-acknowledged-write-lost";
 
-    /// A register, a lock and a queue with their clients, in one program.
-    static class Alone {
-
-        private static String value = "";
-        private static final Deque<String> JOBS = new ArrayDeque<>();
-        private static final Semaphore LOCK = new Semaphore(1);
-
-        /// @param args whether the queue gives each job to one client
-        public static void main(String... args) {
-            boolean isSound = Boolean.parseBoolean(args[0]);
-            var register =
-                    new Register() {
-                        @Override
-                        public String read() {
-                            return value;
-                        }
-
-                        @Override
-                        public void write(String next) {
-                            value = next;
-                        }
-                    };
-            var lock =
-                    new Lock() {
-                        @Override
-                        public void acquire() throws InterruptedException {
-                            LOCK.acquire();
-                        }
-
-                        @Override
-                        public void release() {
-                            LOCK.release();
-                        }
-                    };
-            var queue =
-                    new Queue() {
-                        @Override
-                        public void put(String job) {
-                            JOBS.add(job);
-                        }
-
-                        @Override
-                        public String take() {
-                            var job = isSound ? JOBS.poll() : JOBS.peek();
-                            return job == null ? "" : job;
-                        }
-                    };
-            start(() -> Register.use("value", PAUSE, register));
-            start(() -> Lock.use("lock", PAUSE, lock));
-            start(() -> Lock.use("lock", PAUSE, lock));
-            start(() -> Queue.fill("jobs", PAUSE, queue));
-            start(() -> Queue.drain("jobs", PAUSE, queue));
+    private static Run run(Defect defect, String workloads, String... checks) {
+        var scenario =
+                Scenario.v2("clients")
+                        .with("programs.server.main", (Object) Store.class.getName())
+                        .with("programs.server.arguments", "[" + defect + "]");
+        int count = 0;
+        for (var workload : workloads.split(" ")) {
+            var name = "client" + ++count;
+            scenario =
+                    scenario.with(
+                                    "programs." + name + ".main",
+                                    (Object) StoreClient.class.getName())
+                            .with(
+                                    "programs." + name + ".arguments",
+                                    "[%s, %s]".formatted(workload, name));
         }
+        return scenario.with("topology.network.latency", "1ms..5ms")
+                .fault("{ at: 700ms, for: 200ms, crash: { nodes: [server] } }")
+                .fault("{ at: 2s, for: 200ms, crash: { nodes: [server] } }")
+                .always(checks)
+                .chaos("5s")
+                .run();
+    }
 
-        interface Work {
-            void run() throws InterruptedException;
-        }
-
-        private static void start(Work work) {
-            new Thread(
-                            () -> {
-                                try {
-                                    work.run();
-                                } catch (InterruptedException e) {
-                                    // It is to end.
-                                }
-                            })
-                    .start();
-        }
+    private static String[] checks(String workloads) {
+        return workloads.startsWith("write") || workloads.startsWith("fill")
+                ? new String[] {LINEARIZABLE, DURABLE}
+                : new String[] {LINEARIZABLE};
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theirCallsHaveAnOrderIfTheServiceIsSound(boolean isSound) {
-        var run =
-                Scenario.v2("clients")
-                        .with("programs.it.main", (Object) Alone.class.getName())
-                        .with("programs.it.arguments", "[" + isSound + "]")
-                        .always("linearizable")
-                        .chaos("5s")
-                        .run();
-        assertThat(run.held()).as(run::summary).isEqualTo(isSound);
+    @CsvSource({"write write look", "fill drain drain", "register register register", "lock lock"})
+    void aHealthyServiceHolds(String workloads) {
+        var run = run(Defect.NONE, workloads, checks(workloads));
+        assertThat(run.held()).as(run::summary).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NO_FSYNC, write write look, missing, server lacks",
+        "REPLAYS_TWICE, write write look, was stored 2 times, server has a duplicate",
+        "TORN_LIST, write write look, 'list entries server', no acknowledged write was lost",
+        "SKIPS_LAST, fill drain drain, missing, jobs lacks",
+        "FORGETS_TAKES, fill drain drain, was taken 2 times, jobs has a duplicate",
+        "STALE_CACHE, register register register, 'read value',",
+        "SKIPS_LAST, lock lock, 'acquire lock',"
+    })
+    void aMutantIsCaught(Defect defect, String workloads, String order, String durability) {
+        var run = run(defect, workloads, checks(workloads));
+        assertThat(finding(run, LINEARIZABLE)).contains("cannot be ordered with", order);
+        if (durability != null) {
+            assertThat(finding(run, DURABLE)).contains(durability);
+        }
+        assertThat(run.summary()).startsWith("VIOLATED");
+    }
+
+    private static String finding(Run run, String check) {
+        return run.result().verdict().judgements().stream()
+                .filter(it -> it.name().equals(check))
+                .findFirst()
+                .orElseThrow()
+                .finding();
     }
 }

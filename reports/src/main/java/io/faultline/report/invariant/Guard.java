@@ -1,10 +1,14 @@
 package io.faultline.report.invariant;
 
+import io.faultline.kernel.Trace;
 import io.faultline.report.course.Course;
+import io.faultline.report.invariant.history.Outcome;
+import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Harm;
 
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /// How breaches of an invariant are found, and what they mean.
 ///
@@ -41,6 +45,21 @@ record Guard(
     /// A promise that makes no difference between protocols.
     static Guard promise(Harm harm, BiConsumer<Course, Breaches> watcher) {
         return promise(harm, (course, _, breaches) -> watcher.accept(course, breaches));
+    }
+
+    /// Applies a check of client histories once the whole run has been read.
+    static Watcher history(Function<Trace, Outcome> check) {
+        return (course, _, breaches) ->
+                breaches.inWhole(() -> {
+                    var trace = course.trace();
+                    var outcome = check.apply(trace);
+                    breaches.orElse(
+                            outcome.isConclusive() ? Answer.HELD : Answer.INCONCLUSIVE,
+                            outcome.finding());
+                    return outcome.anomalies().stream()
+                            .map(it -> new Violation(trace.get(it.entry()), it.sentence()))
+                            .toList();
+                });
     }
 
     /// Where there is nothing of a kind, or of a part of the model, it cannot be broken.

@@ -1,5 +1,6 @@
 package io.faultline.report.invariant;
 
+import static io.faultline.report.invariant.Guard.history;
 import static io.faultline.report.invariant.Guard.law;
 import static io.faultline.report.invariant.Guard.promise;
 
@@ -18,6 +19,8 @@ import io.faultline.model.observation.ReplicaObserved;
 import io.faultline.model.observation.RequestObserved;
 import io.faultline.model.observation.ViewObserved;
 import io.faultline.report.course.Course;
+import io.faultline.report.invariant.history.Durability;
+import io.faultline.report.invariant.history.Linearizability;
 import io.faultline.report.verdict.Harm;
 
 import java.util.Optional;
@@ -171,13 +174,14 @@ public enum Invariants implements Invariant {
                     + " levels of writes and reads that add up to no more than there are replicas",
             promise(Harm.DATA, OwnerWatch::noStaleRead).of(ReplicaObserved.class)),
     NO_ACKNOWLEDGED_WRITE_LOST(
-            "what clients were told is written is there whenever they look later",
-            promise(Harm.DATA, NoAcknowledgedWriteLost::watch).ofTruth().ifNamed()),
+            "a set or queue keeps every item that it acknowledged, and stores none more often than"
+                    + " it was written. Only checked if it is named; inconclusive if reads go"
+                    + " unanswered",
+            promise(Harm.DATA, history(Durability::check)).ofTruth().ifNamed()),
     LINEARIZABLE(
-            "calls of your actors take effect one by one, each while it lasts. Only checked if"
-                    + " it is named; inconclusive if no call returned. Broken by whatever your"
-                    + " actors do wrong",
-            promise(Harm.DATA, Linearizable::watch).ofTruth().ifNamed()),
+            "each call of a client takes effect at one instant between its invocation and its"
+                    + " response. Only checked if it is named; inconclusive if reads go unanswered",
+            promise(Harm.DATA, history(Linearizability::check)).ofTruth().ifNamed()),
     ONE_OUTCOME_A_MIGRATION(
             "all partitions that take part in a migration come to the same outcome; broken by"
                     + " owners that take silence for an abort, or lose their log",

@@ -266,7 +266,8 @@ class InvariantTest {
                         new ViewInstalled(N1, 3, 4, List.of(), List.of())),
                 broken(
                         LINEARIZABLE,
-                        "'read → nothing' of run fits no order of the 2 calls on x",
+                        "'read x → nothing' (run, call 2) cannot be ordered with 'write x a' (run,"
+                                + " call 1)",
                         new Called(1, "x", Operation.WRITE, "a"),
                         new Returned(1, ""),
                         new Called(2, "x", Operation.READ),
@@ -280,7 +281,7 @@ class InvariantTest {
                         new Called(3, "log", Operation.LIST, "n1"),
                         new Returned(3, "a"),
                         new Returned(2, ""),
-                        new Called(4, "log", Operation.ADD, "never returned"),
+                        new Called(4, "log", Operation.ADD, "never-returned"),
                         new Called(5, "log", Operation.LIST, "n2"),
                         new Returned(5, "")),
                 broken(

@@ -5,7 +5,7 @@ import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Narration;
-import io.faultline.report.invariant.NoAcknowledgedWriteLost;
+import io.faultline.report.invariant.history.Durability;
 import io.faultline.scenario.explain.CausalChain.Link;
 import io.faultline.scenario.explain.Silence.Reason;
 
@@ -25,7 +25,7 @@ final class ProgramCauses {
         if (!(effect.what() instanceof Printed)) {
             return Optional.empty();
         }
-        var lost = NoAcknowledgedWriteLost.firstLost(trace, effect.index());
+        var lost = Durability.firstLost(trace, effect.index());
         for (int i = lost.orElse(effect.index()); i < effect.index(); i++) {
             if (trace.get(i).what() instanceof FaultInjected) {
                 var why = "it lacks what was acknowledged at " + trace.get(lost.getAsInt()).time();

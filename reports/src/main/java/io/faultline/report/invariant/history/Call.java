@@ -1,0 +1,106 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.model.Kind;
+import io.faultline.model.history.Operation;
+
+import java.util.List;
+
+/// One operation of a client, from its invocation to its response.
+///
+/// @param client the program or actor that made the call
+/// @param id the number that the client gave it
+/// @param values its arguments; for a lock, the holder
+/// @param begin the index of the invocation in the trace
+/// @param end the index of the response; [#NEVER] for an open call, which may take effect at any
+///   later time, or not at all
+/// @param result empty if the call returned nothing or is open
+record Call(
+        String client,
+        String id,
+        Operation operation,
+        String object,
+        List<String> values,
+        int begin,
+        int end,
+        String result) {
+
+    static final int NEVER = Integer.MAX_VALUE;
+    static final String TRUE = "true";
+    static final String FALSE = "false";
+
+    private static final int QUOTED = 60;
+
+    Call returning(int entry, String response) {
+        return new Call(client, id, operation, object, values, begin, entry, response);
+    }
+
+    Call with(List<String> arguments) {
+        return new Call(client, id, operation, object, arguments, begin, end, result);
+    }
+
+    Call opened() {
+        return returning(NEVER, "");
+    }
+
+    boolean isOpen() {
+        return end == NEVER;
+    }
+
+    boolean is(Operation kind) {
+        return operation == kind;
+    }
+
+    /// Whether it reports the whole contents of a collection: a list, or a take that found nothing.
+    boolean isSnapshot() {
+        return !isOpen() && (is(Operation.LIST) || is(Operation.TAKE) && result.isEmpty());
+    }
+
+    /// The item that it adds, removes, takes or looks up; empty for a snapshot or an open take.
+    String item() {
+        if (operation.namesText()) {
+            return values.getFirst();
+        }
+        return is(Operation.TAKE) ? result : "";
+    }
+
+    /// The items of a snapshot, with duplicates.
+    List<String> items() {
+        return result.isEmpty() ? List.of() : List.of(result.split(" "));
+    }
+
+    /// Whether it may change its object.
+    boolean mutates() {
+        return switch (operation) {
+            case READ, CONTAINS, LIST -> false;
+            case WRITE, ACQUIRE, RELEASE -> true;
+            case SWAP, ADD, REMOVE -> !result.equals(FALSE);
+            case TAKE -> !isSnapshot();
+        };
+    }
+
+    /// Whether its response tells something about the state of its object.
+    boolean observes() {
+        return !isOpen()
+                && switch (operation) {
+                    case READ, LIST, TAKE, ACQUIRE -> true;
+                    case WRITE, RELEASE -> false;
+                    case SWAP, ADD, REMOVE, CONTAINS -> !result.isEmpty();
+                };
+    }
+
+    /// For example `'read x → 3' (client1, call 7)`.
+    String describe() {
+        var text = new StringBuilder(Kind.name(operation)).append(' ').append(object);
+        if (!operation.isOfLocks()) {
+            values.forEach(value -> text.append(' ').append(abbreviate(value, QUOTED)));
+        }
+        if (observes() && !operation.isOfLocks()) {
+            text.append(" → ").append(result.isEmpty() ? "nothing" : abbreviate(result, QUOTED));
+        }
+        return "'%s' (%s, call %s%s)".formatted(text, client, id, isOpen() ? ", unanswered" : "");
+    }
+
+    static String abbreviate(String text, int length) {
+        return text.length() > length ? text.substring(0, length) + "…" : text;
+    }
+}

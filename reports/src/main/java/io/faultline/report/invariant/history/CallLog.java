@@ -1,0 +1,179 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Called;
+import io.faultline.model.history.Operation;
+import io.faultline.model.history.Refused;
+import io.faultline.model.history.Returned;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.Quantity;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// All calls of a run.
+///
+/// @param histories one for each object, in order of first use
+/// @param refused the calls that certainly had no effect, which no history contains
+/// @param unread the call lines that were not understood, in trace order
+/// @param crashes the trace index of each host's last crash
+record CallLog(
+        List<History> histories,
+        List<Call> refused,
+        List<UnreadLine> unread,
+        Map<String, Integer> crashes) {
+
+    private static final Comparator<Call> BY_BEGIN = Comparator.comparingInt(Call::begin);
+
+    /// Objects of different types may share a name.
+    private record Key(String object, boolean isCollection, boolean isLock) {}
+
+    static CallLog of(Trace trace) {
+        var clients = new LinkedHashMap<String, ClientLog>();
+        var crashes = new HashMap<String, Integer>(); // looked up, never iterated
+        for (var entry :
+                trace.only(
+                        Called.class,
+                        Returned.class,
+                        Refused.class,
+                        Printed.class,
+                        NodeCrashed.class,
+                        ProgramExited.class)) {
+            switch (entry.what()) {
+                case NodeCrashed(var node) -> {
+                    clients.computeIfAbsent(node.name(), ClientLog::new).end(entry.index());
+                    crashes.put(node.name(), entry.index());
+                }
+                case ProgramExited _ ->
+                        clients.computeIfAbsent(entry.actor(), ClientLog::new).end(entry.index());
+                default -> clients.computeIfAbsent(entry.actor(), ClientLog::new).read(entry);
+            }
+        }
+        var logs = clients.values();
+        var unread = new ArrayList<UnreadLine>();
+        logs.forEach(log -> unread.addAll(log.unread()));
+        var histories = histories(logs, trace, unread);
+        unread.sort(Comparator.comparingInt(UnreadLine::entry));
+        return new CallLog(histories, merge(logs, log -> log.calls(true)), unread, crashes);
+    }
+
+    private static List<Call> merge(
+            Collection<ClientLog> logs, Function<ClientLog, List<Call>> calls) {
+        return logs.stream().map(calls).flatMap(List::stream).sorted(BY_BEGIN).toList();
+    }
+
+    private static List<History> histories(
+            Collection<ClientLog> logs, Trace trace, List<UnreadLine> unread) {
+        var objects = new LinkedHashMap<Key, List<Call>>();
+        for (var call : merge(logs, log -> log.calls(false))) {
+            var key =
+                    new Key(
+                            call.object(),
+                            call.operation().isOfSets(),
+                            call.operation().isOfLocks());
+            objects.computeIfAbsent(key, _ -> new ArrayList<>()).add(call);
+        }
+        var releases = merge(logs, ClientLog::releases);
+        var malformed = List.copyOf(unread);
+        var histories = new ArrayList<History>();
+        objects.forEach((key, calls) -> {
+            var responses = new Responses(calls, trace);
+            var understood = responses.calls();
+            unread.addAll(responses.unread());
+            var history =
+                    History.of(
+                            key.isLock() ? withReleases(understood, releases) : understood,
+                            calls.getFirst());
+            // From a call that was not understood on, the state of its object is unknown.
+            histories.add(
+                    history.before(
+                            Stream.concat(malformed.stream(), responses.unread().stream())
+                                    .filter(line -> line.mayChange(key.object()))
+                                    .mapToInt(UnreadLine::entry)
+                                    .min()
+                                    .orElse(Call.NEVER)));
+        });
+        return histories;
+    }
+
+    private static List<Call> withReleases(List<Call> calls, List<Call> releases) {
+        var holders =
+                calls.stream()
+                        .filter(call -> call.is(Operation.ACQUIRE))
+                        .map(Call::values)
+                        .collect(Collectors.toSet());
+        return Stream.concat(
+                        calls.stream(),
+                        releases.stream().filter(it -> holders.contains(it.values())))
+                .sorted(BY_BEGIN)
+                .toList();
+    }
+
+    /// Why the histories are incomplete, if they are.
+    Optional<String> gap() {
+        if (unread.isEmpty()) {
+            return silentServer();
+        }
+        int more = unread.size() - 1;
+        return Optional.of(
+                unread.getFirst().describe()
+                        + (more == 0 ? "" : " (and " + Quantity.count(more) + " more)"));
+    }
+
+    /// A server that was asked for its entries and has not answered since they were first written,
+    /// or since it last crashed.
+    private Optional<String> silentServer() {
+        var refusedLists =
+                refused.stream()
+                        .filter(call -> call.is(Operation.LIST))
+                        .collect(Collectors.groupingBy(Call::object));
+        for (var history : histories) {
+            int written = history.firstAcknowledged(Operation.ADD);
+            var servers = new LinkedHashMap<String, List<Call>>();
+            Stream.concat(
+                            history.calls().stream(),
+                            refusedLists.getOrDefault(history.object(), List.of()).stream())
+                    .filter(call -> call.is(Operation.LIST) && written != Call.NEVER)
+                    .forEach(call ->
+                            servers.computeIfAbsent(
+                                            call.values().getFirst(), _ -> new ArrayList<>())
+                                    .add(call));
+            for (var server : servers.entrySet()) {
+                var silence = silence(server.getKey(), server.getValue(), written);
+                if (silence.isPresent()) {
+                    return silence;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> silence(String server, List<Call> lists, int written) {
+        int crashed = crashes.getOrDefault(server.split(":", 2)[0], -1);
+        int since = Math.max(written, crashed);
+        var asked = lists.stream().filter(call -> call.end() > since).toList();
+        if (asked.isEmpty() || !asked.stream().allMatch(Call::isOpen)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s was asked for '%s' %s and never answered%s, so its entries were not checked"
+                        .formatted(
+                                server,
+                                asked.getFirst().object(),
+                                Quantity.count(asked.size(), "time"),
+                                asked.size() < lists.size() && crashed > written
+                                        ? " after its last crash"
+                                        : ""));
+    }
+}

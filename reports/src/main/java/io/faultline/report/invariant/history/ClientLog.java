@@ -1,0 +1,229 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Called;
+import io.faultline.model.history.Operation;
+import io.faultline.model.history.Refused;
+import io.faultline.model.history.Returned;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.invariant.history.CallLine.Invocation;
+import io.faultline.report.invariant.history.CallLine.NoAnswer;
+import io.faultline.report.invariant.history.CallLine.Refusal;
+import io.faultline.report.invariant.history.CallLine.Response;
+import io.faultline.report.invariant.history.CallLine.Unknown;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Pairs the invocations of one program or actor with their responses.
+final class ClientLog {
+
+    private static final String NO_CALL =
+            "is not a call; write 'call N: OPERATION OBJECT VALUES' as in docs/histories.md";
+    private static final String NO_RESPONSE =
+            "is not a response; write 'call N returned VALUE', 'call N was refused' or 'call N has"
+                    + " no answer'";
+    private static final String NO_INVOCATION =
+            "answers no open call; print each call once before its response, in the same program";
+    private static final String AMBIGUOUS =
+            "may answer several calls; calls that are open together must have different numbers";
+
+    /// A reported call.
+    private static final class Attempt {
+        private Call call;
+        private boolean isRefused;
+    }
+
+    /// The calls that wait for a response under one number.
+    private static final class Waiting {
+        private int unanswered;
+        private Attempt latest;
+        private Suspect malformed;
+        private boolean isAbandoned;
+        private boolean isAmbiguous;
+    }
+
+    /// A line that is a malformed call line or an unrelated log line.
+    private static final class Suspect {
+        private final UnreadLine line;
+        private final String style;
+        private boolean isCertain;
+
+        Suspect(UnreadLine line, String style, boolean isCertain) {
+            this.line = line;
+            this.style = style;
+            this.isCertain = isCertain;
+        }
+    }
+
+    private final String name;
+    private final List<Attempt> attempts = new ArrayList<>();
+    private final List<Suspect> suspects = new ArrayList<>();
+    private final List<Call> releases = new ArrayList<>();
+    private final Map<String, Waiting> waiting = new HashMap<>(); // order does not matter
+    private final Set<String> styles = new HashSet<>(); // looked up, never iterated
+    private int starts = 1;
+
+    ClientLog(String name) {
+        this.name = name;
+    }
+
+    /// Reads a line that the client printed, or an observation of a call.
+    void read(Trace.Entry entry) {
+        switch (entry.what()) {
+            case Printed(var line, _) -> CallLine.parse(line).ifPresent(it -> read(entry, it));
+            case Called(int id, var object, var operation, var values) ->
+                    read(entry, id, new Invocation(operation, object, values));
+            case Returned(int id, var result) -> read(entry, id, new Response(result));
+            case Refused(int id) -> read(entry, id, new Refusal());
+            default -> throw new IllegalArgumentException(entry + " is not about a call");
+        }
+    }
+
+    private void read(Trace.Entry entry, int id, CallLine.Content content) {
+        read(entry, new CallLine("", Integer.toString(id), content));
+    }
+
+    private void read(Trace.Entry entry, CallLine line) {
+        switch (line.content()) {
+            case Invocation invocation -> invoke(entry, line.id(), invocation);
+            case Response _, Refusal _ -> respond(entry, line);
+            case NoAnswer _ -> {
+                var open = waiting.get(line.id());
+                if (open != null) {
+                    open.isAbandoned = open.unanswered == 1;
+                    open.unanswered = Math.max(1, open.unanswered - 1);
+                    styles.add(line.style());
+                }
+            }
+            case Unknown unknown -> readUnknown(entry, line, unknown);
+        }
+    }
+
+    /// The client has ended. It releases its locks, and may count its calls from 1 again.
+    void end(int entry) {
+        waiting.values().forEach(open -> open.isAbandoned = true);
+        releases.add(new Call(name, "", Operation.RELEASE, "", holder(), entry, Call.NEVER, ""));
+        starts++;
+    }
+
+    private List<String> holder() {
+        return List.of(name + "#" + starts);
+    }
+
+    private void invoke(Trace.Entry entry, String id, Invocation invocation) {
+        var operation = invocation.operation();
+        var values = operation.isOfLocks() ? holder() : invocation.values();
+        var attempt = new Attempt();
+        attempt.call =
+                new Call(
+                        name,
+                        id,
+                        operation,
+                        invocation.object(),
+                        values,
+                        entry.index(),
+                        Call.NEVER,
+                        "");
+        attempts.add(attempt);
+        var open = waiting.get(id);
+        if (open == null || open.isAbandoned || open.latest == null) {
+            open = new Waiting();
+            waiting.put(id, open);
+        } else if (entry.what() instanceof Printed && open.latest.call.isOpen()) {
+            // The same call again is a retry. An actor has no way to say that it has given up.
+            var earlier = open.latest.call;
+            open.isAmbiguous |=
+                    !open.latest.isRefused && !invocation(earlier).equals(invocation(attempt.call));
+        }
+        open.latest = attempt;
+        open.unanswered++;
+    }
+
+    private static Invocation invocation(Call call) {
+        return new Invocation(call.operation(), call.object(), call.values());
+    }
+
+    private void respond(Trace.Entry entry, CallLine line) {
+        var open = waiting.get(line.id());
+        if (open == null) {
+            suspect(entry, line, NO_INVOCATION, "").isCertain = line.style().isEmpty();
+            return;
+        }
+        if (--open.unanswered == 0) {
+            waiting.remove(line.id());
+        }
+        var attempt = open.latest;
+        if (attempt == null) {
+            open.malformed.isCertain = true;
+            return;
+        }
+        styles.add(line.style());
+        if (open.isAmbiguous || attempt.isRefused || !attempt.call.isOpen()) {
+            // Whichever call was answered, it is safe to leave them all open.
+            attempt.call = attempt.call.opened();
+            attempt.isRefused = false;
+            open.isAmbiguous = true;
+            suspect(entry, line, AMBIGUOUS, "").isCertain = true;
+        } else if (line.content() instanceof Response(var result)) {
+            attempt.call = attempt.call.returning(entry.index(), result);
+        } else {
+            attempt.isRefused = true;
+        }
+    }
+
+    private void readUnknown(Trace.Entry entry, CallLine line, Unknown unknown) {
+        var open = waiting.get(line.id());
+        boolean isOpen = open != null && !open.isAbandoned && open.latest != null;
+        if (unknown.isInvocation()) {
+            var suspect = suspect(entry, line, NO_CALL, unknown.text());
+            if (!isOpen) {
+                var malformed = new Waiting();
+                malformed.malformed = suspect;
+                malformed.unanswered = 1;
+                waiting.put(line.id(), malformed);
+            }
+        } else if (isOpen) {
+            suspect(entry, line, NO_RESPONSE, "").isCertain = line.style().isEmpty();
+        } else if (!line.id().isEmpty() && open == null) {
+            // It counts only if a response follows, as after 'call 1 put x 3'.
+            var malformed = new Waiting();
+            malformed.malformed = new Suspect(unread(entry, NO_CALL, unknown.text()), null, false);
+            malformed.unanswered = 1;
+            suspects.add(malformed.malformed);
+            waiting.put(line.id(), malformed);
+        }
+    }
+
+    private Suspect suspect(Trace.Entry entry, CallLine line, String problem, String invocation) {
+        var suspect = new Suspect(unread(entry, problem, invocation), line.style(), false);
+        suspects.add(suspect);
+        return suspect;
+    }
+
+    private UnreadLine unread(Trace.Entry entry, String problem, String invocation) {
+        return new UnreadLine(entry.index(), name, entry.what().toString(), problem, invocation);
+    }
+
+    /// The calls that were refused, or those that were not.
+    List<Call> calls(boolean refused) {
+        return attempts.stream().filter(it -> it.isRefused == refused).map(it -> it.call).toList();
+    }
+
+    /// One open release, of no lock in particular, for each time that the client ended.
+    List<Call> releases() {
+        return releases;
+    }
+
+    /// The malformed lines that were answered, or that look like this client's other call lines.
+    List<UnreadLine> unread() {
+        return suspects.stream()
+                .filter(it -> it.isCertain || styles.contains(it.style))
+                .map(it -> it.line)
+                .toList();
+    }
+}

@@ -1,0 +1,195 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.model.history.Operation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/// A set, or a queue as a multiset.
+///
+/// The possible states differ in few items, however large the collection is. So the model keeps one
+/// count per item, the *base*, and a state is its difference from the base.
+///
+/// Calls on different items commute, unless a snapshot comes between them. So the only steps worth
+/// trying are those on the item of the due call, and those that lead up to a snapshot.
+final class CollectionModel implements Model<Map<String, Integer>> {
+
+    private static final int IMPOSSIBLE = -1;
+
+    /// The key of open takes, each of which may have removed one copy of any item.
+    private static final String ANY_ITEM = "";
+
+    private final boolean isQueue;
+    private final Map<String, Integer> base = new LinkedHashMap<>();
+    // The state that each snapshot in progress reports. Order does not matter.
+    private final Map<Call, Map<String, Integer>> snapshots = new IdentityHashMap<>();
+    // How many copies of each item are left for open takes, at most. Looked up, never iterated.
+    private final Map<String, Integer> untaken = new HashMap<>();
+
+    CollectionModel(List<Call> calls, boolean isQueue) {
+        this.isQueue = isQueue;
+        for (var call : calls) {
+            if (call.is(Operation.ADD) && call.mutates()) {
+                untaken.merge(call.item(), 1, Integer::sum);
+            } else if (!call.isOpen() && isUnconditional(call)) {
+                untaken.merge(call.item(), -1, Integer::sum);
+            }
+        }
+    }
+
+    /// Whether a call on a queue always changes the count of its item by one.
+    private static boolean isUnconditional(Call call) {
+        return call.mutates() && (!call.is(Operation.REMOVE) || call.result().equals(Call.TRUE));
+    }
+
+    @Override
+    public Map<String, Integer> initial() {
+        return Map.of();
+    }
+
+    @Override
+    public String key(Call call) {
+        return call.item();
+    }
+
+    @Override
+    public void begin(Call call) {
+        if (call.isSnapshot()) {
+            var listed = new HashMap<String, Integer>(); // order does not matter
+            call.items().forEach(item -> listed.merge(item, 1, (a, b) -> isQueue ? a + b : 1));
+            base.forEach((item, count) -> change(listed, item, -count));
+            snapshots.put(call, new TreeMap<>(listed));
+        }
+    }
+
+    @Override
+    public UnaryOperator<Map<String, Integer>> end(Call call, Map<String, Integer> sample) {
+        snapshots.remove(call);
+        if (sample.isEmpty()) {
+            return UnaryOperator.identity();
+        }
+        sample.forEach((item, count) -> {
+            change(base, item, count);
+            snapshots.values().forEach(snapshot -> change(snapshot, item, -count));
+        });
+        return state -> {
+            var rebased = new TreeMap<>(state);
+            sample.forEach((item, count) -> change(rebased, item, -count));
+            return rebased;
+        };
+    }
+
+    private static void change(Map<String, Integer> counts, String item, int by) {
+        counts.merge(item, by, (a, b) -> a + b == 0 ? null : a + b);
+    }
+
+    private int count(Map<String, Integer> state, String item) {
+        return base.getOrDefault(item, 0) + state.getOrDefault(item, 0);
+    }
+
+    @Override
+    public boolean accepts(Map<String, Integer> state, Call call) {
+        if (call.isSnapshot()) {
+            return state.equals(snapshots.get(call));
+        }
+        int count = count(state, call.item());
+        return after(call, count) == count;
+    }
+
+    /// The count of a call's item after the call.
+    private int after(Call call, int count) {
+        boolean isPresent = count > 0;
+        if (call.is(Operation.TAKE)) {
+            return isPresent ? count - 1 : IMPOSSIBLE;
+        }
+        if (call.is(Operation.ADD) && isQueue && call.mutates()) {
+            return count + 1;
+        }
+        boolean answer = call.is(Operation.ADD) != isPresent;
+        if (!call.result().isEmpty() && call.result().equals(Call.TRUE) != answer) {
+            return IMPOSSIBLE;
+        }
+        if (!answer || call.is(Operation.CONTAINS)) {
+            return count;
+        }
+        return call.is(Operation.ADD) ? 1 : count - 1;
+    }
+
+    @Override
+    public void steps(Position<Map<String, Integer>> position) {
+        var state = position.state();
+        if (position.goal() != null) {
+            var snapshot = snapshots.get(position.goal().call());
+            var item = firstDifference(state, snapshot);
+            stepsOn(position, item, count(snapshot, item) - count(state, item));
+            return;
+        }
+        var due = position.due().call();
+        var item = due.item();
+        int count = count(state, item);
+        if (!due.isSnapshot()) {
+            stepsOn(position, item, due.is(Operation.ADD) || count == 0 ? 1 : -1);
+        }
+        var pursued = new HashSet<Map<String, Integer>>(); // looked up, never iterated
+        for (var pending : position.owed()) {
+            var snapshot = snapshots.get(pending.call());
+            if (snapshot == null || !pursued.add(snapshot)) {
+                continue;
+            }
+            if (due.isSnapshot() || count(snapshot, item) == count) {
+                position.pursue(pending);
+            } else {
+                stepsOn(position, item, count(snapshot, item) - count);
+            }
+        }
+    }
+
+    private static String firstDifference(Map<String, Integer> one, Map<String, Integer> other) {
+        for (var entry : one.entrySet()) {
+            if (!entry.getValue().equals(other.get(entry.getKey()))) {
+                return entry.getKey();
+            }
+        }
+        return other.keySet().stream()
+                .filter(item -> !one.containsKey(item))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Offers the steps that change the count of an item.
+    ///
+    /// @param direction its sign says which way the count has to go
+    private void stepsOn(Position<Map<String, Integer>> position, String item, int direction) {
+        var candidates = position.available(item);
+        if (untaken.getOrDefault(item, 0) > 0) {
+            candidates.addAll(position.available(ANY_ITEM));
+        }
+        boolean isOneWay = isQueue && !isCountObserved(position, item);
+        int count = count(position.state(), item);
+        for (var pending : candidates) {
+            int next = after(pending.call(), count);
+            if (next != IMPOSSIBLE
+                    && next != count
+                    && (!isOneWay || next > count == direction > 0)) {
+                var state = new TreeMap<>(position.state());
+                change(state, item, next - count);
+                position.step(pending, state);
+            }
+        }
+    }
+
+    /// Whether a call in progress may need the count of an item to take a detour.
+    private static boolean isCountObserved(Position<?> position, String item) {
+        var calls = position.owed();
+        calls.add(position.due());
+        return calls.stream()
+                .map(Pending::call)
+                .anyMatch(call -> call.item().equals(item) && !isUnconditional(call));
+    }
+}

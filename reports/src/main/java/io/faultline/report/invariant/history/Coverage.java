@@ -1,0 +1,45 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.report.Quantity;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether clients read enough of what they wrote for a check to mean something.
+///
+/// A workload with random keys always leaves a few of them unread. So a check requires answered
+/// reads of most objects of each type, and reports how many were left out.
+///
+/// @param written the objects with an acknowledged write
+/// @param unread those of them without an answered read
+record Coverage(List<History> written, List<History> unread) {
+
+    /// Why the check is vacuous, if it is.
+    Optional<String> gap() {
+        for (var type : History.Type.values()) {
+            var left = unread.stream().filter(it -> it.type() == type).toList();
+            if (!left.isEmpty()
+                    && 2L * left.size()
+                            >= written.stream().filter(it -> it.type() == type).count()) {
+                return Optional.of(
+                        "'%s'%s was written, but no read that could show a lost write was answered"
+                                .formatted(
+                                        left.getFirst().object(),
+                                        left.size() == 1
+                                                ? ""
+                                                : " (like "
+                                                        + Quantity.count(
+                                                                left.size() - 1, "other object")
+                                                        + ")"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The end of a sentence that says that the check held.
+    String note() {
+        return unread.isEmpty()
+                ? ""
+                : "; " + Quantity.count(unread.size(), "object") + " never read";
+    }
+}

@@ -1,0 +1,95 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.Quantity;
+import io.faultline.report.invariant.history.Inventory.Loss;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Checks that sets and queues keep each acknowledged item until it is removed, and store no item
+/// more often than it was written. Unlike [Linearizability], it does not require atomic reads.
+public final class Durability {
+
+    private Durability() {}
+
+    /// Checks all sets and queues of a run.
+    public static Outcome check(Trace trace) {
+        var log = CallLog.of(trace);
+        var anomalies = new ArrayList<Anomaly>();
+        var written = new ArrayList<History>();
+        var unread = new ArrayList<History>();
+        int reads = 0;
+        for (var history : collections(log)) {
+            var inventory = new Inventory(history);
+            inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, trace)));
+            for (var duplicate : inventory.duplicates()) {
+                var read = duplicate.read();
+                anomalies.add(
+                        new Anomaly(
+                                read.end(),
+                                place(read) + " has a duplicate: " + duplicate.describe()));
+            }
+            int count = inventory.reads().size();
+            reads += count;
+            if (history.firstAcknowledged(Operation.ADD) != Call.NEVER) {
+                written.add(history);
+                if (count == 0) {
+                    unread.add(history);
+                }
+            }
+        }
+        var coverage = new Coverage(written, unread);
+        var gap =
+                log.gap()
+                        .or(() ->
+                                written.isEmpty()
+                                        ? Optional.of(
+                                                "no client reported an acknowledged 'add', so"
+                                                        + " nothing was checked")
+                                        : coverage.gap());
+        var held =
+                "no acknowledged write was lost or duplicated (%s%s)"
+                        .formatted(Quantity.count(reads, "read"), coverage.note());
+        return new Outcome(anomalies, gap.isEmpty(), gap.orElse(held));
+    }
+
+    /// The trace index of the first acknowledgement of the writes that a response lacks, if any.
+    public static OptionalInt firstLost(Trace trace, int response) {
+        return collections(CallLog.of(trace)).stream()
+                .flatMap(history -> new Inventory(history).losses().stream())
+                .filter(loss -> loss.read().end() == response)
+                .mapToInt(loss -> loss.first().end())
+                .findFirst();
+    }
+
+    private static List<History> collections(CallLog log) {
+        return log.histories().stream().filter(History::isCollection).toList();
+    }
+
+    private static Anomaly anomaly(Loss loss, Trace trace) {
+        var first = trace.get(loss.first().end()).time();
+        var last = trace.get(loss.last().end()).time();
+        return new Anomaly(
+                loss.read().end(),
+                "%s lacks %s, acknowledged %s%s"
+                        .formatted(
+                                place(loss.read()),
+                                Quantity.count(loss.count(), "write"),
+                                loss.count() == 1
+                                        ? "at " + first
+                                        : "from %s to %s".formatted(first, last),
+                                loss.openTakes() == 0
+                                        ? ""
+                                        : "; unanswered takes explain at most "
+                                                + Quantity.count(loss.openTakes())));
+    }
+
+    /// The server that was asked, if the call names one, or else the object.
+    private static String place(Call read) {
+        return read.is(Operation.LIST) ? read.values().getFirst() : read.object();
+    }
+}

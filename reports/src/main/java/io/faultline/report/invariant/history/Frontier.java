@@ -1,0 +1,59 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.report.invariant.history.Model.Pending;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A set of configurations in which none dominates another.
+final class Frontier<S> {
+
+    /// Only configurations that agree on all of this are compared.
+    private record Key(Object state, Pending goal, boolean owesDue) {}
+
+    private final Map<Key, List<Configuration<S>>> groups = new LinkedHashMap<>();
+    private final Pending due;
+    private final int groupSize;
+    private long comparisons;
+
+    /// @param due the call that is returning
+    /// @param groupSize the number of configurations per state beyond which they are merged
+    Frontier(Pending due, int groupSize) {
+        this.due = due;
+        this.groupSize = groupSize;
+    }
+
+    /// Adds a configuration.
+    ///
+    /// @return the configuration as stored; null if another one dominates it
+    Configuration<S> add(Configuration<S> offered) {
+        var key = new Key(offered.state(), offered.goal(), offered.owed().has(due.bit()));
+        var group = groups.computeIfAbsent(key, _ -> new ArrayList<>());
+        comparisons += group.size();
+        for (var other : group) {
+            if (other.dominates(offered)) {
+                return null;
+            }
+        }
+        group.removeIf(offered::dominates);
+        var stored = group.size() < groupSize ? offered : offered.merge(group.removeLast());
+        group.add(stored);
+        return stored;
+    }
+
+    boolean isEmpty() {
+        return groups.isEmpty();
+    }
+
+    long comparisons() {
+        return comparisons;
+    }
+
+    List<Configuration<S>> toList() {
+        var all = new ArrayList<Configuration<S>>();
+        groups.values().forEach(all::addAll);
+        return all;
+    }
+}

@@ -1,0 +1,66 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.report.Quantity;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks that each call appears to take effect at one instant between its invocation and its
+/// response (Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects*,
+/// 1990). Objects are independent, so each is checked by itself.
+public final class Linearizability {
+
+    private Linearizability() {}
+
+    /// Checks all objects of a run, and reports at most one anomaly for each.
+    public static Outcome check(Trace trace) {
+        var log = CallLog.of(trace);
+        var anomalies = new ArrayList<Anomaly>();
+        var undecided = new ArrayList<String>();
+        for (var history : log.histories()) {
+            var check = new ObjectCheck(history);
+            check.anomaly().ifPresent(anomalies::add);
+            if (!check.isDecided()) {
+                undecided.add(history.object());
+            }
+        }
+        var used = log.histories().stream().filter(it -> answered(it) > 0).toList();
+        var unread =
+                used.stream().filter(it -> it.calls().stream().noneMatch(Call::observes)).toList();
+        var coverage = new Coverage(used, unread);
+        var gap = log.gap().or(() -> gap(used, undecided)).or(coverage::gap);
+        var held =
+                "the history is linearizable (%s on %s%s)"
+                        .formatted(
+                                Quantity.count(
+                                        used.stream().mapToLong(Linearizability::answered).sum(),
+                                        "operation"),
+                                Quantity.count(used.size(), "object"),
+                                coverage.note());
+        return new Outcome(anomalies, gap.isEmpty(), gap.orElse(held));
+    }
+
+    /// A take that returned a batch stands in a history once for each item.
+    private static long answered(History history) {
+        return history.calls().stream()
+                .filter(call -> !call.isOpen())
+                .mapToInt(Call::begin)
+                .distinct()
+                .count();
+    }
+
+    private static Optional<String> gap(List<History> used, List<String> undecided) {
+        if (used.isEmpty()) {
+            return Optional.of(
+                    "no call returned, so nothing was checked; clients must report their calls as"
+                            + " in docs/histories.md");
+        }
+        return undecided.stream()
+                .findFirst()
+                .map(object ->
+                        "the calls on '%s' have too many possible orders to check; write unique values, or use more objects or fewer concurrent clients"
+                                .formatted(object));
+    }
+}

@@ -1,0 +1,91 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.model.history.Operation;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/// A lock that is not reentrant. Its state is its holder; a release by another client does nothing.
+final class LockModel implements Model<String> {
+
+    private static final String FREE = "";
+
+    /// The time from the response to an acquire until its holder calls a release that returns.
+    private record Hold(int from, int until) {}
+
+    // For each acquire: the start of the latest hold that lasts when it returns. Looked up only.
+    private final Map<Call, Integer> blockedSince = new IdentityHashMap<>();
+
+    LockModel(List<Call> calls) {
+        var releases = new HashMap<String, TreeSet<Integer>>(); // looked up, never iterated
+        var answered =
+                calls.stream()
+                        .filter(it -> !it.isOpen())
+                        .sorted(Comparator.comparingInt(Call::end))
+                        .toList();
+        for (var call : answered) {
+            var begins =
+                    releases.computeIfAbsent(holder(call), _ -> new TreeSet<>(List.of(Call.NEVER)));
+            if (call.is(Operation.RELEASE)) {
+                begins.add(call.begin());
+            }
+        }
+        var holds = new ArrayDeque<Hold>();
+        for (var call : answered) {
+            if (call.is(Operation.ACQUIRE)) {
+                while (!holds.isEmpty() && holds.peek().until() < call.end()) {
+                    holds.pop();
+                }
+                blockedSince.put(call, holds.isEmpty() ? -1 : holds.peek().from());
+                holds.push(new Hold(call.end(), releases.get(holder(call)).higher(call.end())));
+            }
+        }
+    }
+
+    private static String holder(Call call) {
+        return call.values().getFirst();
+    }
+
+    @Override
+    public String initial() {
+        return FREE;
+    }
+
+    @Override
+    public String key(Call call) {
+        return call.is(Operation.RELEASE) ? holder(call) : FREE;
+    }
+
+    @Override
+    public boolean accepts(String state, Call call) {
+        return call.is(Operation.RELEASE) && !state.equals(holder(call));
+    }
+
+    @Override
+    public void steps(Position<String> position) {
+        if (!position.state().equals(FREE)) {
+            position.available(position.state()).forEach(release -> position.step(release, FREE));
+            return;
+        }
+        // An open acquire explains nothing, so only those that are owed take effect.
+        for (var pending : position.owed()) {
+            if (pending.call().is(Operation.ACQUIRE)
+                    && (pending.equals(position.due()) || mayGoFirst(pending.call(), position))) {
+                position.step(pending, holder(pending.call()));
+            }
+        }
+    }
+
+    /// Whether an acquire can be released again before the due call, and may not be able to wait.
+    private boolean mayGoFirst(Call acquire, Position<String> position) {
+        var releases = position.available(holder(acquire));
+        return !releases.isEmpty()
+                && (releases.getFirst().call().end() < acquire.end()
+                        || blockedSince.get(acquire) >= position.due().call().end());
+    }
+}

@@ -1,0 +1,78 @@
+package io.faultline.report.invariant.history;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// The sequential specification of one object, and the steps that are worth trying on it. An
+/// instance serves one [Sweep].
+///
+/// @param <S> the state of the object, an immutable value
+interface Model<S> {
+
+    /// A call that has begun and not returned.
+    ///
+    /// @param bit its position in the bit sets of a [Configuration]
+    record Pending(Call call, int bit) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Pending pending && pending.call == call;
+        }
+
+        @Override
+        public int hashCode() {
+            return bit;
+        }
+    }
+
+    /// A configuration whose next steps are wanted.
+    interface Position<S> {
+        S state();
+
+        /// The call that is returning, and so cannot be put off.
+        Pending due();
+
+        /// The argument of an earlier [#pursue] that is still owed; null if there is none.
+        Pending goal();
+
+        /// The calls that must still take effect.
+        List<Pending> owed();
+
+        /// The calls with a [key][Model#key] that can still change the state, earliest response
+        /// first.
+        List<Pending> available(String key);
+
+        /// Lets a call take effect next.
+        void step(Pending call, S next);
+
+        /// Asks for the steps that lead up to an owed call.
+        void pursue(Pending goal);
+    }
+
+    S initial();
+
+    /// The key under which a call is [available][Position#available].
+    String key(Call call);
+
+    /// Whether a call can take effect in a state, with its response, and leave the state unchanged.
+    boolean accepts(S state, Call call);
+
+    /// Offers every step that may have to precede the due call, and the due call itself. Steps that
+    /// can just as well follow it are left out.
+    void steps(Position<S> position);
+
+    /// Whether a call leaves no trace if it takes effect immediately before a step.
+    default boolean hides(Call step, Call call) {
+        return false;
+    }
+
+    /// Announces a call that will return.
+    default void begin(Call call) {}
+
+    /// Announces a response.
+    ///
+    /// @param sample one of the states that are possible now
+    /// @return a function that brings the possible states into their simplest form
+    default UnaryOperator<S> end(Call call, S sample) {
+        return UnaryOperator.identity();
+    }
+}

@@ -1,0 +1,138 @@
+package io.faultline.report.invariant.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Decides whether the history of one object is linearizable: by counting where that suffices, and
+/// otherwise by ever wider [sweeps][Sweep].
+final class ObjectCheck {
+
+    private static final int FIRST_WIDTH = 16;
+    private static final int GROWTH = 4;
+    private static final long STEPS = 20_000_000;
+    private static final long STEPS_PER_CALL = 2_000;
+
+    /// A step on a collection takes about this many times as long as one on a register.
+    private static final int COLLECTION_STEP = 4;
+
+    private final int firstWidth;
+    private final Sweep.Budget budget;
+    private final Optional<Anomaly> anomaly;
+    private boolean isDecided = true;
+
+    ObjectCheck(History history) {
+        this(
+                history,
+                FIRST_WIDTH,
+                (STEPS + STEPS_PER_CALL * history.calls().size())
+                        / (history.isCollection() ? COLLECTION_STEP : 1));
+    }
+
+    ObjectCheck(History history, int firstWidth, long steps) {
+        this.firstWidth = firstWidth;
+        budget = new Sweep.Budget(steps);
+        anomaly =
+                switch (history.type()) {
+                    case REGISTER -> register(history);
+                    case LOCK ->
+                            sweep(
+                                    history.calls(),
+                                    history.calls(),
+                                    () -> new LockModel(history.calls()));
+                    case SET, QUEUE -> collection(history);
+                };
+    }
+
+    Optional<Anomaly> anomaly() {
+        return anomaly;
+    }
+
+    boolean isDecided() {
+        return isDecided || anomaly.isPresent();
+    }
+
+    private Optional<Anomaly> register(History history) {
+        var zones = new Zones(history);
+        var conflict = zones.firstConflict();
+        if (conflict.isPresent() || zones.isComplete()) {
+            return conflict;
+        }
+        var calls = RegisterModel.simplify(history.calls());
+        return sweep(calls, history.calls(), () -> new RegisterModel(calls));
+    }
+
+    private Optional<Anomaly> collection(History history) {
+        var counted = miscount(new Inventory(history));
+        // Counting explains an anomaly best, but a sweep may find an earlier one.
+        var calls = history.before(counted.map(Anomaly::entry).orElse(Call.NEVER)).calls();
+        boolean isQueue = history.type() == History.Type.QUEUE;
+        boolean isWhole = isQueue || calls.stream().anyMatch(Call::isSnapshot);
+        var parts = new LinkedHashMap<String, List<Call>>();
+        for (var call : calls) {
+            parts.computeIfAbsent(isWhole ? "" : call.item(), _ -> new ArrayList<>()).add(call);
+        }
+        return parts.values().stream()
+                .flatMap(part ->
+                        sweep(part, part, () -> new CollectionModel(part, isQueue)).stream())
+                .min(Comparator.comparingInt(Anomaly::entry))
+                .or(() -> counted);
+    }
+
+    private static Optional<Anomaly> miscount(Inventory inventory) {
+        var lost =
+                inventory.losses().stream()
+                        .limit(1)
+                        .map(loss ->
+                                explained(
+                                        loss.read(),
+                                        loss.first(),
+                                        loss.count() == 1
+                                                ? "the item is missing"
+                                                : "%s items are missing%s"
+                                                        .formatted(
+                                                                loss.count(),
+                                                                loss.openTakes() == 0
+                                                                        ? ""
+                                                                        : ", and unanswered takes"
+                                                                              + " explain at most "
+                                                                                + loss
+                                                                                        .openTakes())));
+        var duplicated =
+                inventory.duplicates().stream()
+                        .limit(1)
+                        .map(it -> explained(it.read(), it.write(), it.describe()));
+        return Stream.concat(lost, duplicated).min(Comparator.comparingInt(Anomaly::entry));
+    }
+
+    private static Anomaly explained(Call read, Call write, String reason) {
+        return new Anomaly(
+                read.end(), Anomaly.unordered(read, List.of(write)).sentence() + ": " + reason);
+    }
+
+    /// @param reported the same calls as the clients reported them
+    private <S> Optional<Anomaly> sweep(
+            List<Call> calls, List<Call> reported, Supplier<Model<S>> model) {
+        for (int width = firstWidth; !budget.isSpent(); width *= GROWTH) {
+            var restricted = new Sweep<>(model.get(), false, width, budget);
+            var stuck = restricted.run(calls);
+            if (stuck.isEmpty()) {
+                return Optional.empty();
+            }
+            if (restricted.hasDropped()) {
+                stuck =
+                        new Sweep<>(model.get(), true, Math.max(1, width / FIRST_WIDTH), budget)
+                                .run(calls);
+            }
+            if (stuck.isPresent() && !budget.isSpent()) {
+                return stuck.map(call -> Witness.of(call, reported));
+            }
+        }
+        isDecided = false;
+        return Optional.empty();
+    }
+}

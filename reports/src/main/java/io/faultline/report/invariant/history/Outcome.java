@@ -1,0 +1,16 @@
+package io.faultline.report.invariant.history;
+
+import java.util.Comparator;
+import java.util.List;
+
+/// The result of checking the histories of a run.
+///
+/// @param anomalies in trace order
+/// @param isConclusive whether the absence of anomalies proves the property
+/// @param finding the sentence to report if there are no anomalies
+public record Outcome(List<Anomaly> anomalies, boolean isConclusive, String finding) {
+
+    public Outcome {
+        anomalies = anomalies.stream().sorted(Comparator.comparingInt(Anomaly::entry)).toList();
+    }
+}

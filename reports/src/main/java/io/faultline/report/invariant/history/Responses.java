@@ -1,0 +1,101 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Brings the responses to the calls on one object into one form. What was written to the object
+/// decides whether `null`, brackets, commas and spaces are syntax or part of a value.
+final class Responses {
+
+    private static final Pattern SPACE = Pattern.compile("\\s+");
+    private static final Pattern COMMA = Pattern.compile("[\\s,]+");
+
+    private final Trace trace;
+    private final Set<String> written = new HashSet<>(); // order does not matter
+    private final boolean hasBrackets;
+    private final boolean hasCommas;
+    private final boolean isListed;
+    private final List<Call> calls = new ArrayList<>();
+    private final List<UnreadLine> unread = new ArrayList<>();
+
+    Responses(List<Call> reported, Trace trace) {
+        this.trace = trace;
+        for (var call : reported) {
+            if (call.is(Operation.WRITE) || call.is(Operation.SWAP) || call.is(Operation.ADD)) {
+                written.add(call.values().getLast());
+            }
+        }
+        hasBrackets = written.stream().anyMatch(value -> value.startsWith("["));
+        hasCommas = written.stream().anyMatch(value -> value.contains(","));
+        isListed = reported.stream().anyMatch(call -> call.is(Operation.LIST) && !call.isOpen());
+        reported.forEach(this::read);
+    }
+
+    List<Call> calls() {
+        return calls;
+    }
+
+    List<UnreadLine> unread() {
+        return unread;
+    }
+
+    private void read(Call call) {
+        if (call.is(Operation.ADD) && isListed && SPACE.matcher(call.item()).find()) {
+            var problem = "adds an item with a space; spaces separate the items of a list";
+            reject(call, call.begin(), problem, "add " + call.object());
+        }
+        var result = call.result().equals("null") && !written.contains("null") ? "" : call.result();
+        var flag = result.length() > Call.FALSE.length() ? "" : result.toLowerCase(Locale.ROOT);
+        boolean isFlag = flag.equals(Call.TRUE) || flag.equals(Call.FALSE);
+        switch (call.operation()) {
+            case READ -> add(call, result);
+            case WRITE, RELEASE -> add(call, "");
+            case ADD -> add(call, isFlag ? flag : "");
+            case ACQUIRE -> {
+                if (!flag.equals(Call.FALSE)) { // as from tryLock
+                    add(call, "");
+                }
+            }
+            case SWAP, REMOVE, CONTAINS -> {
+                if (!isFlag && !result.isEmpty()) {
+                    reject(call, call.end(), "must return true or false", "");
+                }
+                add(call, isFlag ? flag : "");
+            }
+            case LIST -> add(call, items(result));
+            case TAKE -> {
+                if (written.contains(result)) {
+                    add(call, result);
+                } else { // nothing, or a batch
+                    List.of(items(result).split(" ")).forEach(item -> add(call, item));
+                }
+            }
+        }
+    }
+
+    private void add(Call call, String result) {
+        calls.add(call.returning(call.end(), result));
+    }
+
+    private void reject(Call call, int entry, String problem, String invocation) {
+        var line = trace.get(entry).what().toString();
+        unread.add(new UnreadLine(entry, call.client(), line, problem, invocation));
+    }
+
+    /// The items of `a b`, `a,b` or `[a, b]`, separated by single spaces.
+    private String items(String result) {
+        boolean isBracketed = !hasBrackets && result.startsWith("[") && result.endsWith("]");
+        return (hasCommas ? SPACE : COMMA)
+                .splitAsStream(isBracketed ? result.substring(1, result.length() - 1) : result)
+                .filter(item -> !item.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,160 @@
+package io.faultline.report.invariant.history;
+
+import static io.faultline.model.history.Operation.ACQUIRE;
+import static io.faultline.model.history.Operation.ADD;
+import static io.faultline.model.history.Operation.CONTAINS;
+import static io.faultline.model.history.Operation.LIST;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.RELEASE;
+import static io.faultline.model.history.Operation.REMOVE;
+import static io.faultline.model.history.Operation.SWAP;
+import static io.faultline.model.history.Operation.TAKE;
+import static io.faultline.model.history.Operation.WRITE;
+
+import io.faultline.model.history.Operation;
+import io.faultline.report.invariant.history.History.Type;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/// Generates the histories of concurrent clients of a correct object.
+enum Workload {
+    UNIQUE_WRITES(Type.REGISTER, false, List.of(READ, WRITE)),
+    UNIQUE_SWAPS(Type.REGISTER, false, List.of(READ, WRITE, SWAP)),
+    REPEATED_WRITES(Type.REGISTER, true, List.of(READ, WRITE)),
+    REPEATED_SWAPS(Type.REGISTER, true, List.of(READ, WRITE, SWAP)),
+    GROWING_SET(
+            Type.SET,
+            false,
+            Stream.concat(Stream.of(LIST), Collections.nCopies(5, ADD).stream()).toList()),
+    SET_MEMBERS(Type.SET, true, List.of(ADD, REMOVE, CONTAINS)),
+    LISTED_SET(Type.SET, true, List.of(ADD, REMOVE, CONTAINS, LIST)),
+    UNIQUE_JOBS(Type.QUEUE, false, List.of(ADD, ADD, TAKE, TAKE, TAKE)),
+    REPEATED_JOBS(Type.QUEUE, true, List.of(ADD, ADD, TAKE, TAKE, TAKE)),
+    LISTED_UNIQUE_JOBS(Type.QUEUE, false, List.of(ADD, ADD, TAKE, TAKE, TAKE, LIST)),
+    LISTED_REPEATED_JOBS(Type.QUEUE, true, List.of(ADD, ADD, TAKE, TAKE, TAKE, LIST)),
+    LISTED_QUEUE(
+            Type.QUEUE, true, List.of(ADD, ADD, ADD, TAKE, TAKE, TAKE, LIST, REMOVE, CONTAINS)),
+    LOCK(Type.LOCK, false, List.of(ACQUIRE, RELEASE));
+
+    private final Type type;
+    private final boolean repeats;
+    private final List<Operation> operations;
+
+    Workload(Type type, boolean repeats, List<Operation> operations) {
+        this.type = type;
+        this.repeats = repeats;
+        this.operations = operations;
+    }
+
+    /// @param values how many different values there are, if they repeat
+    /// @param timeouts the fraction of calls that stay open; half of these take effect
+    record Size(int clients, int calls, int values, double timeouts) {}
+
+    Type type() {
+        return type;
+    }
+
+    History generate(Size size, Random random) {
+        return new History("x", type, new Generator(size, random).run());
+    }
+
+    private final class Generator {
+        private final Size size;
+        private final Random random;
+        private final Specification specification = new Specification(type);
+        private final List<Call> calls = new ArrayList<>();
+        private final int[] current;
+        private final String[] results;
+        private List<String> state = specification.initial();
+        private int clock;
+
+        Generator(Size size, Random random) {
+            this.size = size;
+            this.random = random;
+            current = new int[size.clients()];
+            results = new String[size.clients()];
+            Arrays.fill(current, -1);
+        }
+
+        List<Call> run() {
+            for (int idle = 0;
+                    idle < 20 * size.clients();
+                    idle += calls.size() < size.calls() ? 0 : 1) {
+                int client = random.nextInt(size.clients());
+                if (current[client] < 0) {
+                    invoke(client);
+                } else if (results[client] == null) {
+                    apply(client);
+                } else {
+                    respond(client);
+                }
+            }
+            return calls;
+        }
+
+        private void invoke(int client) {
+            if (calls.size() == size.calls()) {
+                return;
+            }
+            var name = "c" + client;
+            var operation = operations.get(random.nextInt(operations.size()));
+            if (type == Type.LOCK && (state.contains(name) || random.nextInt(5) > 0)) {
+                operation = state.contains(name) ? RELEASE : ACQUIRE;
+            }
+            var values =
+                    switch (operation) {
+                        case READ, TAKE -> List.<String>of();
+                        case ACQUIRE, RELEASE, LIST -> List.of(name);
+                        case SWAP -> List.of(repeats ? value() : state.getFirst(), value());
+                        case WRITE, ADD, REMOVE, CONTAINS -> List.of(value());
+                    };
+            current[client] = calls.size();
+            calls.add(
+                    new Call(
+                            name,
+                            String.valueOf(calls.size()),
+                            operation,
+                            "x",
+                            values,
+                            clock++,
+                            Call.NEVER,
+                            ""));
+        }
+
+        private String value() {
+            return "v" + (repeats ? random.nextInt(size.values()) : calls.size());
+        }
+
+        private void apply(int client) {
+            var call = calls.get(current[client]);
+            var steps = specification.steps(state, call.operation(), call.values());
+            if (steps.isEmpty()) {
+                return;
+            }
+            var step = steps.get(random.nextInt(steps.size()));
+            boolean timesOut = random.nextDouble() < size.timeouts();
+            if (!timesOut || random.nextBoolean()) {
+                state = step.state();
+            }
+            if (timesOut) {
+                current[client] = -1;
+            } else {
+                results[client] = step.result();
+            }
+        }
+
+        private void respond(int client) {
+            var call = calls.get(current[client]);
+            boolean isSilent =
+                    (call.is(ADD) || call.is(REMOVE) || call.is(SWAP)) && random.nextInt(5) == 0;
+            calls.set(current[client], call.returning(clock++, isSilent ? "" : results[client]));
+            current[client] = -1;
+            results[client] = null;
+        }
+    }
+}
