@@ -19,6 +19,8 @@ public interface PartContext {
 
     Topology topology();
 
+    Protocol protocol();
+
     /// Has this done when the partitions are there, in order of rank, and the controllers know
     /// them.
     void onMeeting(Consumer<List<Partition>> introduction);

@@ -222,6 +222,7 @@ public final class World implements PartContext {
     }
 
     /// By what rules failures are found and mended.
+    @Override
     public Protocol protocol() {
         return protocol;
     }

@@ -6,6 +6,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
+import io.faultline.model.cluster.Keeper;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Partition;
 import io.faultline.model.cluster.PartitionId;
@@ -16,6 +17,7 @@ import io.faultline.model.network.Envelope;
 import io.faultline.model.network.Message;
 import io.faultline.model.observation.MemberObserved.MemberReturned;
 import io.faultline.model.observation.MemberObserved.Reaction;
+import io.faultline.model.observation.MemberObserved.RefusalEased;
 import io.faultline.model.observation.MemberObserved.SelfStopCause;
 import io.faultline.model.observation.MemberObserved.SelfStopped;
 
@@ -59,6 +61,7 @@ public class Member extends Actor {
     private final Map<SelfStopCause, Reaction> reasons = new EnumMap<>(SelfStopCause.class);
     private final Queue<Long> stops = new ArrayDeque<>();
     private long stoppedAt = NEVER;
+    private Refusal fence = Refusal.NOTHING; // as the trace shows it
 
     // How it returns: what it owned when it stopped, whose entities others have taken over since,
     // and
@@ -69,6 +72,7 @@ public class Member extends Actor {
     private int returns;
     private int announcements;
 
+    private boolean isOutdated;
     private boolean started;
     private long leasedAt;
     private Optional<Timer> leaseEnd = Optional.empty();
@@ -139,11 +143,30 @@ public class Member extends Actor {
         peers.from(host().index(), now);
         int heard = peers.within(contact.silence().toNanos(), now);
         boolean isOut = reasons.containsKey(SelfStopCause.NO_QUORUM);
-        if (contact.suffices(heard, allMembers.size(), isOut)) {
-            noLonger(SelfStopCause.NO_QUORUM);
-        } else {
+        // When the controller lifts its fence, the new assignment is still on its way.
+        boolean wasOutdated = isOutdated;
+        isOutdated = fence != Refusal.NOTHING && own.stream().anyMatch(this::isOutdated);
+        boolean waits = isOutdated || wasOutdated && own.stream().anyMatch(this::hasData);
+        if (!contact.suffices(heard, allMembers.size(), isOut)) {
             stop(SelfStopCause.NO_QUORUM);
+            if (waits && isOut) {
+                obey();
+            }
+        } else if (waits && isOut) {
+            host().wake(); // It refuses as before, but has to hear of the newer epoch.
+        } else {
+            noLonger(SelfStopCause.NO_QUORUM);
         }
+    }
+
+    /// Whether a partition still holds buckets of an epoch that a failover has ended. The quorum
+    /// that the member hears again knows the newer epoch, and does not readmit it with them.
+    private boolean isOutdated(Partition partition) {
+        return hasData(partition) && registrar.isFenced(partition.id());
+    }
+
+    private boolean hasData(Partition partition) {
+        return partition.entities() > 0;
     }
 
     private void sendSigns() {
@@ -312,12 +335,12 @@ public class Member extends Actor {
     /// Does the strictest thing for which it has a reason.
     private void obey() {
         var strictest = Collections.max(reasons.values());
-        host().refuse(
-                        switch (strictest) {
-                            case REFUTE, STEP_DOWN -> Refusal.NOTHING;
-                            case REFUSE_WRITES -> Refusal.WRITES;
-                            case REFUSE_ALL, PAUSE, EXIT -> Refusal.ALL;
-                        });
+        var refusal = strictest.refusal();
+        host().refuse(refusal);
+        if (refusal.compareTo(fence) < 0 && host().residents(Keeper.class).findAny().isPresent()) {
+            Kronos.observe(new RefusalEased(host().id(), refusal));
+        }
+        fence = refusal;
         if (strictest == Reaction.PAUSE) {
             host().putToSleep(this);
         } else {
@@ -396,6 +419,7 @@ public class Member extends Actor {
 
     private void returned() {
         host().refuse(Refusal.NOTHING);
+        fence = Refusal.NOTHING;
         host().allowToLead();
         host().wake();
         var after = Duration.ofNanos(Kronos.currentTime() - stoppedAt);

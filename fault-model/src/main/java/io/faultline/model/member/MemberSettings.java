@@ -8,6 +8,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.Turn;
 import io.faultline.model.observation.MemberObserved.Reaction;
 import io.faultline.model.observation.MemberObserved.SelfStopCause;
+import io.faultline.model.recovery.Failover.Fencing;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -87,10 +88,20 @@ public record MemberSettings(
 
     @Override
     public void install(PartContext context) {
+        boolean fencesByEpoch =
+                context.protocol()
+                        .recovery()
+                        .strategy()
+                        .failover()
+                        .filter(failover -> failover.fencing() == Fencing.EPOCH)
+                        .isPresent();
         var registrar =
                 context.house(
                         new Registrar(
-                                context.coordinator(), this, context.topology().partitions()));
+                                context.coordinator(),
+                                this,
+                                context.topology().partitions(),
+                                fencesByEpoch));
         context.coordinator().subscribe(registrar);
         var members =
                 context.hosts().stream()

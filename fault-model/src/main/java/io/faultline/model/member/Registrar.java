@@ -33,15 +33,21 @@ public class Registrar extends Actor implements StatusListener {
     private final MemberSettings settings;
     private final Message.Standing[] told;
     private final Repeats newcomers;
+    private final boolean fencesByEpoch;
     private final Map<Node, Member> members = new HashMap<>(); // looked up, never iterated
 
     private List<Member> allMembers = List.of();
     private List<Partition> partitions = List.of();
 
-    Registrar(Coordinator controller, MemberSettings settings, int partitions) {
+    Registrar(
+            Coordinator controller,
+            MemberSettings settings,
+            int partitions,
+            boolean fencesByEpoch) {
         super("registrar", controller.host());
         this.controller = controller;
         this.settings = settings;
+        this.fencesByEpoch = fencesByEpoch;
         this.told = new Message.Standing[partitions];
         this.newcomers = new Repeats(partitions);
     }
@@ -103,6 +109,12 @@ public class Registrar extends Actor implements StatusListener {
             }
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
+    }
+
+    /// Whether a failover has fenced a partition with a newer epoch.
+    @NonEvent
+    boolean isFenced(PartitionId partition) {
+        return fencesByEpoch && hasFailed(partition);
     }
 
     private boolean hasFailed(PartitionId partition) {

@@ -6,6 +6,7 @@ import static io.faultline.model.observation.Sentence.Topic.STATUS;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.Refusal;
 import io.faultline.model.observation.Observed.ByAuthority;
 import io.faultline.model.observation.Observed.OfPart;
 
@@ -50,8 +51,24 @@ public sealed interface MemberObserved extends OfPart {
                         + " for `noQuorum` only")
         PAUSE,
         @Definition("stops its node at once")
-        EXIT
+        EXIT;
+
+        /// Which operations the member refuses.
+        public Refusal refusal() {
+            return switch (this) {
+                case REFUTE, STEP_DOWN -> Refusal.NOTHING;
+                case REFUSE_WRITES -> Refusal.WRITES;
+                case REFUSE_ALL, PAUSE, EXIT -> Refusal.ALL;
+            };
+        }
     }
+
+    /// @param refusal what it still refuses
+    @Definition(
+            "a member that stores buckets refuses less than before, but still has a reason to"
+                    + " stop")
+    @Sentence(about = STATUS, value = "{node} now refuses {refusal}")
+    record RefusalEased(NodeId node, Refusal refusal) implements MemberObserved {}
 
     /// @param after since it stopped itself
     @Definition("a member serves again")

@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.Refusal;
 import io.faultline.model.observation.BucketObserved;
 import io.faultline.model.observation.BucketObserved.BucketAssigned;
 import io.faultline.model.observation.BucketObserved.BucketCopied;
@@ -11,6 +12,10 @@ import io.faultline.model.observation.BucketObserved.BucketLost;
 import io.faultline.model.observation.BucketObserved.BucketPlaced;
 import io.faultline.model.observation.BucketObserved.BucketReleased;
 import io.faultline.model.observation.BucketObserved.BucketTaken;
+import io.faultline.model.observation.MemberObserved.MemberReturned;
+import io.faultline.model.observation.MemberObserved.Reaction;
+import io.faultline.model.observation.MemberObserved.RefusalEased;
+import io.faultline.model.observation.MemberObserved.SelfStopped;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeResumed;
@@ -34,7 +39,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Which partitions really serve buckets, and by which decision: a partition serves a bucket from
-/// when it takes it until it is told otherwise or its node is down.
+/// when it takes it until it is told otherwise or its node is down. While its member refuses all
+/// operations, it is fenced and serves nothing.
 public final class Buckets {
 
     private final SortedMap<Integer, Bucket> buckets = new TreeMap<>();
@@ -42,6 +48,7 @@ public final class Buckets {
     private final Map<PartitionId, SortedSet<Integer>> served = new HashMap<>();
     private final Set<PartitionId> out = new HashSet<>();
     private final Map<PartitionId, SimTime> paused = new HashMap<>();
+    private final Map<PartitionId, Fence> fences = new HashMap<>();
     private final List<Reader> readers = new ArrayList<>();
     private Duration lost = Duration.ZERO;
 
@@ -57,6 +64,9 @@ public final class Buckets {
             servers.put(owner, newest);
         }
     }
+
+    /// @param since when the partition accepted its last write
+    private record Fence(Refusal refusal, SimTime since) {}
 
     /// A reader of what is true of buckets.
     @FunctionalInterface
@@ -86,6 +96,19 @@ public final class Buckets {
                     hosted(it.node()).forEach(paused::remove);
                     changed(entry, servedAt(it.node()));
                 });
+        course.on(SelfStopped.class)
+                .then((entry, it) -> {
+                    boolean isStricter =
+                            hosted(it.node()).stream()
+                                    .map(this::refusal)
+                                    .anyMatch(now -> it.reaction().refusal().compareTo(now) > 0);
+                    if (isStricter && it.reaction() != Reaction.EXIT) {
+                        fence(entry, it.node(), it.reaction().refusal());
+                    }
+                });
+        course.on(RefusalEased.class).then((entry, it) -> fence(entry, it.node(), it.refusal()));
+        course.on(MemberReturned.class)
+                .then((entry, it) -> fence(entry, it.node(), Refusal.NOTHING));
         course.on(PartitionDown.class)
                 .then((entry, it) -> {
                     out.add(it.partition());
@@ -96,6 +119,28 @@ public final class Buckets {
                     out.remove(it.partition());
                     changed(entry, servedBy(it.partition()));
                 });
+    }
+
+    private void fence(Trace.Entry entry, NodeId node, Refusal refusal) {
+        for (var partition : hosted(node)) {
+            if (refusal == Refusal.NOTHING) {
+                fences.remove(partition);
+            } else {
+                fences.put(partition, new Fence(refusal, lastWrite(partition, entry.time())));
+            }
+        }
+        changed(entry, servedAt(node));
+    }
+
+    private Refusal refusal(PartitionId partition) {
+        var fence = fences.get(partition);
+        return fence == null ? Refusal.NOTHING : fence.refusal;
+    }
+
+    /// When a partition last accepted a write, if clients write all the time.
+    private SimTime lastWrite(PartitionId partition, SimTime now) {
+        var fence = fences.get(partition);
+        return fence == null ? paused.getOrDefault(partition, now) : fence.since;
     }
 
     /// Has a reader told of each bucket of which something else may be true.
@@ -168,7 +213,7 @@ public final class Buckets {
         var known = buckets.get(bucket);
         Long epoch = known.servers.remove(partition);
         if (epoch != null && epoch == known.newest) {
-            known.lastServed = paused.getOrDefault(partition, now);
+            known.lastServed = lastWrite(partition, now);
         }
     }
 
@@ -198,6 +243,16 @@ public final class Buckets {
                 .filter(server -> server.getValue() < known.newest)
                 .map(Map.Entry::getKey)
                 .filter(partition -> !paused.containsKey(partition))
+                .filter(partition -> refusal(partition) != Refusal.ALL)
+                .toList();
+    }
+
+    /// The partitions that accept writes to a bucket, the one with the oldest epoch first.
+    public List<PartitionId> writers(int bucket) {
+        return buckets.get(bucket).servers.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .filter(it -> !paused.containsKey(it) && !fences.containsKey(it))
                 .toList();
     }
 
@@ -216,7 +271,7 @@ public final class Buckets {
         long last =
                 known.servers.entrySet().stream()
                         .filter(server -> server.getValue() == known.newest)
-                        .map(server -> paused.getOrDefault(server.getKey(), now))
+                        .map(server -> lastWrite(server.getKey(), now))
                         .findFirst()
                         .orElse(known.lastServed)
                         .nanos();

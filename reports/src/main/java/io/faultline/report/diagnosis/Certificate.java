@@ -15,6 +15,7 @@ public sealed interface Certificate
                 SplitBrain.OneTerm,
                 SplitBrain.TwoLeaders,
                 SplitBrain.TwoOwners,
+                SplitBrain.TwoWriters,
                 StaleLeader.OneAct,
                 StaleLeader.OneLead,
                 StaleLeader.OneOwner,

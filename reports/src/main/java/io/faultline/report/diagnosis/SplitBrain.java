@@ -3,13 +3,19 @@ package io.faultline.report.diagnosis;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.BucketObserved;
 import io.faultline.model.observation.ElectionObserved;
 import io.faultline.model.observation.ElectionObserved.LeaderElected;
 import io.faultline.model.observation.Observed.OperationCompleted;
+import io.faultline.report.Quantity;
+import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Pretenders.Clash;
+import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.OfTruth;
 
 import java.util.ArrayList;
@@ -29,7 +35,8 @@ import java.util.stream.Stream;
 ///   leader that has no followers any more, or does nothing, is none.
 /// - `owners`: the entities of a partition were given to others while it was cut off, and both it
 ///   and one of them served clients with them after that. It lasts until they can talk or the
-///   partition owns something again.
+///   partition owns something again. Buckets need no clients: an old and a new owner both accept
+///   writes, the old one while it is cut off or for more than a second.
 ///
 /// There is one coordinator and one barrier, whose state outlasts its node, and what they told
 /// partitions is numbered, so that older word does not count after newer; neither can have two
@@ -47,7 +54,8 @@ import java.util.stream.Stream;
             + " Where members elect their leaders: two are elected in one term, or two of different"
             + " terms both have followers and recover partitions. `owners`: a partition that is cut"
             + " off serves clients after all its entities were given to others, and so does one of"
-            + " the new owners")
+            + " the new owners. With buckets, clients are not needed: two owners accept writes to"
+            + " one bucket, while the old one is cut off or for more than 1 s")
 public record SplitBrain() implements Diagnosis, OfTruth {
 
     static final String LEADERS = "leaders";
@@ -162,6 +170,48 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         }
     }
 
+    /// Two partitions accept writes to one bucket.
+    ///
+    /// @param since the entry from which both do
+    public record TwoWriters(int bucket, PartitionId old, PartitionId heir, int since)
+            implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            var course = new Course(trace);
+            var buckets = course.buckets();
+            course.readUntil(since + 1);
+            return !old.equals(heir)
+                    && buckets.all().contains(bucket)
+                    && buckets.writers(bucket).containsAll(List.of(old, heir));
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return List.of(
+                    new Fact(
+                            since,
+                            "%s and %s both accept writes to bucket %s"
+                                    .formatted(old, heir, bucket)));
+        }
+    }
+
+    /// Without buckets and clients, a run does not show who acts as an owner.
+    @Override
+    public Judgement never(String label, List<Finding> findings, History history) {
+        boolean showsOwners =
+                history.has(BucketObserved.class) || history.has(OperationCompleted.class);
+        if (showsOwners || !label.equals(name() + "{" + OWNERS + "}")) {
+            return Diagnosis.super.never(label, findings, history);
+        }
+        return new Judgement(
+                "never " + label,
+                Concern.COVERAGE,
+                Answer.INCONCLUSIVE,
+                Sought.nowhere("no client was served; add a workload or topology.buckets")
+                        .toString());
+    }
+
     @Override
     public List<Finding> find(History history) {
         var trace = history.trace();
@@ -190,7 +240,13 @@ public record SplitBrain() implements Diagnosis, OfTruth {
                                 new TwoActs(rivalry.parted(), rivalry.act(), act)));
             }
         }
-        for (var rivalry : Owners.rivalries(trace, circumstances.end())) {
+        var served = Owners.rivalries(trace, circumstances.end());
+        for (var rivalry : BucketRivals.in(trace, circumstances.end())) {
+            if (served.stream().noneMatch(seen -> isSame(seen, rivalry, trace))) {
+                findings.add(finding(rivalry));
+            }
+        }
+        for (var rivalry : served) {
             if (rivalry.heir().isPresent()) {
                 int heir = rivalry.heir().getAsInt();
                 int later = Math.max(rivalry.old(), heir);
@@ -213,6 +269,32 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         }
         findings.sort(Comparator.comparing(Finding::from));
         return findings;
+    }
+
+    /// Whether clients have shown the same two owners already.
+    private static boolean isSame(Owners.Rivalry seen, BucketRivals.Rivalry rivalry, Trace trace) {
+        return seen.heir().isPresent()
+                && seen.partition().equals(rivalry.old())
+                && trace.get(seen.moved()).time().isBefore(rivalry.to())
+                && rivalry.since().time().isBefore(seen.to());
+    }
+
+    private Finding finding(BucketRivals.Rivalry rivalry) {
+        var since = rivalry.since();
+        return new Finding(
+                name(),
+                OWNERS,
+                Certainty.FOUND,
+                since.time(),
+                rivalry.to(),
+                since.index(),
+                "%s accepted writes for %s after %s had taken bucket %s over"
+                        .formatted(
+                                rivalry.old(),
+                                Quantity.time(rivalry.to().since(since.time()).toNanos()),
+                                rivalry.heir(),
+                                rivalry.bucket()),
+                new TwoWriters(rivalry.bucket(), rivalry.old(), rivalry.heir(), since.index()));
     }
 
     private Finding finding(Clash clash, Trace trace) {

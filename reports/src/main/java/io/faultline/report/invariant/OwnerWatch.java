@@ -1,10 +1,14 @@
 package io.faultline.report.invariant;
 
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.BucketObserved.BucketLost;
 import io.faultline.model.observation.BucketObserved.BucketPlaced;
 import io.faultline.model.observation.BucketObserved.BucketTaken;
+import io.faultline.model.observation.MemberObserved.MemberReturned;
+import io.faultline.model.observation.MemberObserved.RefusalEased;
 import io.faultline.model.observation.MigrationObserved;
 import io.faultline.model.observation.MigrationObserved.MigrationAborted;
 import io.faultline.model.observation.MigrationObserved.MigrationCommitted;
@@ -88,28 +92,16 @@ final class OwnerWatch {
     }
 
     /// When a partition takes a bucket over, no other serves it any more, nor does one that was
-    /// paused do so when it goes on. Broken by owners that are cut off, or failed by mistake, and
-    /// are told later than others, or never.
+    /// paused or fenced do so when it goes on. Broken by owners that are cut off, or failed by
+    /// mistake, and are told later than others, or never.
     static void noStaleServing(Course course, Breaches breaches) {
         var buckets = course.buckets();
         buckets.onChange((entry, bucket) -> {
             switch (entry.what()) {
-                // It may hear of the new owner at the same instant.
-                case NodeResumed(var node) ->
-                        buckets.stale(bucket).stream()
-                                .filter(buckets.hosted(node)::contains)
-                                .forEach(stale ->
-                                        course.afterwards(() -> {
-                                            if (course.next().isPresent()
-                                                    && buckets.stale(bucket).contains(stale)) {
-                                                breaches.add(
-                                                        entry,
-                                                        "%s goes on serving bucket %s, but"
-                                                                + " another has taken it over",
-                                                        stale,
-                                                        bucket);
-                                            }
-                                        }));
+                case NodeResumed(var node) -> resumes(node, bucket, entry, course, breaches);
+                case MemberReturned(var node, _, _) ->
+                        resumes(node, bucket, entry, course, breaches);
+                case RefusalEased(var node, _) -> resumes(node, bucket, entry, course, breaches);
                 case BucketTaken(_, var partition, _, _) ->
                         buckets.stale(bucket)
                                 .forEach(stale ->
@@ -117,6 +109,25 @@ final class OwnerWatch {
                 default -> {}
             }
         });
+    }
+
+    /// A node that resumes may hear of the new owner at the same instant.
+    private static void resumes(
+            NodeId node, int bucket, Trace.Entry entry, Course course, Breaches breaches) {
+        var buckets = course.buckets();
+        for (var stale : buckets.stale(bucket)) {
+            if (buckets.hosted(node).contains(stale)) {
+                course.afterwards(() -> {
+                    if (course.next().isPresent() && buckets.stale(bucket).contains(stale)) {
+                        breaches.add(
+                                entry,
+                                "%s goes on serving bucket %s, but another has taken it over",
+                                stale,
+                                bucket);
+                    }
+                });
+            }
+        }
     }
 
     private static String says(int bucket, PartitionId partition, PartitionId stale) {
