@@ -41,7 +41,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
     /// In seconds; each is a multiple of the first.
     private static final List<Integer> WINDOWS = List.of(1, 2, 5, 10, 20, 30, 60);
 
-    private static final double SHARE = 0.9;
+    static final double SHARE = 0.9;
     private static final double DEVIATIONS = 3;
     private static final int LEAST_USUAL = 3;
 
@@ -62,16 +62,20 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
             return share * counts.stream().mapToInt(count -> count).average().orElse(0);
         }
 
-        /// Below what a window is low. If clients want less, chance leaves each request out or not.
+        /// Below what a window is low.
         public double limit() {
+            return Math.min(SHARE * mean(), mean() - DEVIATIONS * Math.sqrt(variance()));
+        }
+
+        /// The variance of a window. If clients want less, chance leaves each request out or not.
+        double variance() {
             double mean = mean();
             double variance =
                     counts.stream()
                             .mapToDouble(count -> (count - mean / share) * (count - mean / share))
                             .average()
                             .orElse(0);
-            double deviation = Math.sqrt(share * share * variance + (1 - share) * mean);
-            return Math.min(SHARE * mean, mean - DEVIATIONS * deviation);
+            return share * share * variance + (1 - share) * mean;
         }
 
         /// The first window after them.

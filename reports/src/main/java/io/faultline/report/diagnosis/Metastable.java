@@ -10,6 +10,7 @@ import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.report.Quantity;
+import io.faultline.report.Shortfall;
 import io.faultline.report.Throughput;
 import io.faultline.report.Throughput.Usual;
 import io.faultline.report.diagnosis.Finding.Certainty;
@@ -41,11 +42,11 @@ import java.util.stream.IntStream;
         "all partitions are healthy again, but throughput stays low\n"
             + "after T, with all partitions healthy and no recovery running, at least ten seconds"
             + " with fewer completed operations than 90 % of the usual mean, and fewer by three"
-            + " standard deviations. Three better seconds in a row end it. Where clients time out:"
-            + " until the end of the run, so few requests are answered in time, and clients ask"
-            + " more often than they are answered at all. A system that works off its backlog is"
-            + " not metastable, however long that takes. In a retry storm most answers are too"
-            + " late, and partitions need not be believed healthy")
+            + " standard deviations. Three better seconds in a row end it, and random arrivals must"
+            + " not explain it. Where clients time out: until the end of the run, so few requests"
+            + " are answered in time, and clients ask more often than they are answered at all. A"
+            + " system that works off its backlog is not metastable, however long that takes. In a"
+            + " retry storm most answers are too late, and partitions need not be believed healthy")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;
@@ -213,6 +214,9 @@ public record Metastable() implements Diagnosis {
         }
         int windows = throughput.windows();
         var well = well(history, throughput);
+        var known = history.circumstances();
+        var shortfall =
+                new Shortfall(throughput, known.offered(), known.core().total(), known.end());
         var findings = new ArrayList<Finding>();
         int from = -1;
         int last = -1;
@@ -220,7 +224,7 @@ public record Metastable() implements Diagnosis {
         for (int i = 0; i <= windows; i++) {
             boolean isLow = i < windows && well[i] && throughput.isLow(i);
             boolean isOver = i == windows || !well[i] || i - last > HOLD && last >= 0;
-            if (isOver && low >= LEAST_LOW) {
+            if (isOver && low >= LEAST_LOW && shortfall.isSignificant(from, last + 1)) {
                 findings.add(finding(history.trace(), throughput, from, last + 1));
             }
             if (isOver) {

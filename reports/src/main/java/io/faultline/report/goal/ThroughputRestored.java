@@ -1,20 +1,35 @@
 package io.faultline.report.goal;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
+import io.faultline.report.Quantity;
+import io.faultline.report.Shortfall;
 import io.faultline.report.Throughput;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// As many operations are completed in a second as before the first fault, but for a tenth and for
-/// chance: a second is low if [Throughput] calls it so. One low second alone is taken for chance;
-/// two in a row are not.
+/// chance: a second is low if [Throughput] calls it so. One low second alone is taken for chance.
+/// Two or more in a row are a dip. Random arrivals make dips too, so after the faults a dip counts
+/// only if it is a significant [Shortfall], or if all the time since the last one that counted is.
 @Definition(
-        "in each second, as many operations are completed as usual: at least 90 % of the"
-                + " mean, or within three standard deviations below it. One low second alone"
-                + " counts as chance, two in a row do not. Without four seconds to compare with,"
-                + " the answer is inconclusive")
+        "in each second, as many operations are completed as usual: at least 90 % of the mean, or"
+            + " within three standard deviations below it. One low second alone counts as chance;"
+            + " so do several after the faults, if random arrivals explain them in a run of that"
+            + " length. The time after the deadline must not be significantly below 90 % as a"
+            + " whole. With too few seconds to compare with, the answer is inconclusive")
 public record ThroughputRestored() implements Goal {
+
+    /// Low windows in a row.
+    ///
+    /// @param to the first window after them
+    /// @param evidence for a shortfall from the last dip that counted to the end of the run
+    private record Dip(int from, int to, boolean counts, double evidence) {}
 
     @Override
     public Optional<Need> need() {
@@ -31,11 +46,79 @@ public record ThroughputRestored() implements Goal {
         }
         var throughput = found.get();
         var progress = new Reach.Progress(true);
-        for (int i = throughput.usual().end(); i < throughput.windows(); i++) {
-            boolean down =
-                    throughput.isLow(i) && (throughput.isLow(i - 1) || throughput.isLow(i + 1));
-            progress.now(throughput.begin(i), !down);
+        for (var dip : dips(throughput, aftermath)) {
+            if (dip.counts) {
+                progress.now(throughput.begin(dip.from), false);
+                if (dip.to < throughput.windows()) {
+                    progress.now(throughput.begin(dip.to), true);
+                }
+            }
         }
         return progress.reach();
+    }
+
+    /// Throughput may also stay low without any dip, and a late dip may or may not be chance.
+    @Override
+    public Judgement judge(Trace trace, Aftermath aftermath, SimTime due, String why) {
+        var judgement = Goal.super.judge(trace, aftermath, due, why);
+        if (judgement.answer() != Answer.HELD) {
+            return judgement;
+        }
+        var throughput = Throughput.of(trace, aftermath.offered(), aftermath.end()).orElseThrow();
+        var shortfall = shortfall(throughput, aftermath);
+        int late = throughput.firstFrom(due.isBefore(aftermath.end()) ? due : aftermath.end());
+        if (aftermath.core().isWhole() && shortfall.lastsFrom(late)) {
+            return changed(
+                    judgement,
+                    Answer.VIOLATED,
+                    "only %s of the usual from %s on, when it was due"
+                            .formatted(Quantity.share(shortfall.fractionFrom(late)), due));
+        }
+        return dips(throughput, aftermath).stream()
+                .filter(dip -> !dip.counts && dip.evidence > Shortfall.DOUBTFUL)
+                .filter(dip -> throughput.begin(dip.to).isAfter(due))
+                .findFirst()
+                .map(dip ->
+                        changed(
+                                judgement,
+                                Answer.INCONCLUSIVE,
+                                "low at %s, which may be chance; a longer warmup and quiet phase would tell"
+                                        .formatted(throughput.begin(dip.from))))
+                .orElse(judgement);
+    }
+
+    private static Judgement changed(Judgement judgement, Answer answer, String finding) {
+        return new Judgement(judgement.name(), judgement.concern(), answer, finding);
+    }
+
+    private static Shortfall shortfall(Throughput throughput, Aftermath aftermath) {
+        return new Shortfall(
+                throughput, aftermath.offered(), aftermath.core().total(), aftermath.end());
+    }
+
+    private static List<Dip> dips(Throughput throughput, Aftermath aftermath) {
+        var shortfall = shortfall(throughput, aftermath);
+        var dips = new ArrayList<Dip>();
+        int from = throughput.usual().end();
+        int healed = throughput.firstFrom(aftermath.healed());
+        int since = Math.max(from, healed);
+        while (from < throughput.windows()) {
+            int to = from;
+            while (throughput.isLow(to)) {
+                to++;
+            }
+            if (to > from && (to - from > 1 || throughput.isLow(from - 1))) {
+                double evidence = shortfall.evidence(Math.min(since, from), throughput.windows());
+                boolean counts =
+                        evidence > Shortfall.SIGNIFICANT || shortfall.isSignificant(from, to);
+                if (!counts && from < healed) {
+                    dips.add(new Dip(from, Math.min(to, healed), true, evidence));
+                }
+                dips.add(new Dip(from, to, counts, evidence));
+                since = counts ? Math.max(since, to) : since;
+            }
+            from = to + 1;
+        }
+        return dips;
     }
 }
