@@ -45,6 +45,7 @@ public class Checkpointer extends Actor {
     private long workingSince;
     private Optional<Writing> writing = Optional.empty();
     private boolean isReading;
+    private boolean isStarting;
     private int givenUp;
     private Optional<CheckpointMessage.Restore> question = Optional.empty();
     private Timer next;
@@ -223,7 +224,14 @@ public class Checkpointer extends Actor {
     @Override
     @NonEvent
     public void nodeRestarted() {
+        isStarting = true;
         read();
+    }
+
+    @Override
+    @NonEvent
+    public boolean isRestoring() {
+        return isStarting && isReading;
     }
 
     private void read() {
@@ -267,6 +275,7 @@ public class Checkpointer extends Actor {
         var point = chain.getLast();
         timeline.backTo(point);
         isIntact = true;
+        isStarting = false;
         var lost = Duration.ofNanos(work(crashedAt) - point.work());
         worked = point.work();
         workingSince = Kronos.currentTime();

@@ -32,6 +32,16 @@ public interface Resident extends Hosted {
         return true;
     }
 
+    /// Whether it is still loading its state after a start of the node.
+    default boolean isRestoring() {
+        return false;
+    }
+
+    /// Whether it does its part again after a start of the node, as a readiness probe reports it.
+    default boolean isReady() {
+        return !isRestoring();
+    }
+
     /// Told, in the event of the stop, that the node has done what it had to do and stops.
     default void nodeLeaves() {}
 

@@ -8,6 +8,7 @@ import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Refusal;
+import io.faultline.model.cluster.Resident;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,12 +18,14 @@ import java.util.Queue;
 /// Nodes stop at once, losing what they were doing, and start again from scratch when the time of a
 /// restart is over. A recovery cannot start them earlier. They restart all at once, or one after
 /// the other, as in a deployment. That goes on when a node is up again, or only when it is ready:
-/// its partitions are believed to be healthy and refuse nothing. At the end of the fault, if it has
-/// one, those that are down start and no other is stopped.
+/// its partitions are believed to be healthy and refuse nothing, its state is restored, and its
+/// probation as a voter is over. At the end of the fault, if it has one, those that are down start
+/// and no other is stopped.
 @Definition(
         "nodes crash and start again after a time, all at once or one after the other. The next one"
-                + " stops when the last one is `up`, or when it is `ready`: believed healthy, with"
-                + " operations accepted. At the end of the fault all are up")
+            + " stops when the last one is `up`, or when it is `ready`: believed healthy, with"
+            + " operations accepted, its state restored and its `probation` over. At the end of the"
+            + " fault all are up")
 @Impacts({})
 public record Restart(
         @Setting("the nodes that restart") Selector nodes,
@@ -101,6 +104,7 @@ public record Restart(
         return node.isUp()
                 && !node.isPaused()
                 && node.refusal() == Refusal.NOTHING
+                && node.residents(Resident.class).allMatch(Resident::isReady)
                 && node.partitions().stream()
                         .map(world.coordinator()::status)
                         .allMatch(status -> status == PartitionStatus.HEALTHY);

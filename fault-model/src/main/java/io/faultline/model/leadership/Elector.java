@@ -450,6 +450,13 @@ final class Elector extends Candidate {
         await(settings.timeout());
     }
 
+    /// A member on probation is not ready: the cluster cannot spare another voter yet.
+    @Override
+    @NonEvent
+    public boolean isReady() {
+        return hasVote;
+    }
+
     private static void cancel(Optional<Timer> timer) {
         timer.ifPresent(Timer::cancel);
     }

@@ -1,19 +1,35 @@
 package io.faultline.model.member;
 
 import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.Resident;
 
 /// What answers health checks on a node, when the node comes to it.
 @Entity
 public class Answerer extends Actor {
 
     private final HealthChecks.Path path;
+    private long startedAt = Long.MIN_VALUE;
 
     Answerer(Node host, HealthChecks.Path path) {
         super(host + "/health", host);
         this.path = path;
+    }
+
+    @Override
+    @NonEvent
+    public void nodeRestarted() {
+        startedAt = Kronos.currentTime();
+    }
+
+    /// When the node last started again; [Long#MIN_VALUE] if it never has.
+    @NonEvent
+    long startedAt() {
+        return startedAt;
     }
 
     /// The node is asked whether it works.
@@ -21,10 +37,10 @@ public class Answerer extends Actor {
         if (!host().isUp()) {
             return;
         }
-        if (path == HealthChecks.Path.QUEUE) {
-            host().enqueue(0, Turn.DELIVERY.ofNobody(), whileUp(() -> by.answered(number)));
-        } else {
+        if (path == HealthChecks.Path.BESIDE) {
             by.answered(number);
+        } else if (host().residents(Resident.class).noneMatch(Resident::isRestoring)) {
+            host().enqueue(0, Turn.DELIVERY.ofNobody(), whileUp(() -> by.answered(number)));
         }
     }
 }

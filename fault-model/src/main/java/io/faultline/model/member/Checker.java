@@ -58,6 +58,17 @@ public class Checker {
 
     /// It is time to ask.
     public void check() {
+        // The grace period also follows a start by a recovery, an operator or the end of a fault.
+        long graceEnds = answerer.startedAt() + settings.grace().toNanos();
+        if (graceEnds > Kronos.currentTime()) {
+            failures = 0;
+            Kronos.after(
+                    graceEnds - Kronos.currentTime(), Turn.TIMER.ofNobody(), () -> this.check());
+            return;
+        }
+        if (answerer.startedAt() > since) {
+            failures = 0;
+        }
         int number = ++asked;
         isOpen = true;
         since = Kronos.currentTime();
@@ -82,7 +93,8 @@ public class Checker {
         if (!isOpen || number != asked) {
             return;
         }
-        if (++failures < settings.failures()) {
+        boolean hasRestarted = answerer.startedAt() > since;
+        if (hasRestarted || ++failures < settings.failures()) {
             checkAgain();
         } else {
             isOpen = false;

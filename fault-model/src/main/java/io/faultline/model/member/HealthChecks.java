@@ -34,7 +34,9 @@ public record HealthChecks(
 
     /// Which way a question takes through a node.
     public enum Path {
-        @Definition("in the queue of all work, as a request")
+        @Definition(
+                "in the queue of all work, as a request: a node that restores a checkpoint after a"
+                        + " start does not answer")
         QUEUE,
         @Definition("beside that queue, as where a thread of its own answers")
         BESIDE
