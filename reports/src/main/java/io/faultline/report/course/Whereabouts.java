@@ -1,27 +1,31 @@
 package io.faultline.report.course;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Where partitions are, and what has happened to them.
 public final class Whereabouts {
 
-    private final Course course;
     private final Map<PartitionId, PartitionPlaced> places = new HashMap<>();
-    private final Map<PartitionId, String> faults = new HashMap<>();
+    private final Map<NodeId, List<PartitionId>> hosted = new HashMap<>();
+    private final Blame blame;
 
     Whereabouts(Course course) {
-        this.course = course;
         course.on(PartitionPlaced.class)
-                .then((_, placed) -> places.put(placed.partition(), placed));
-        course.on(PartitionDown.class).then(this::lost);
+                .then((_, placed) -> {
+                    places.put(placed.partition(), placed);
+                    hosted.computeIfAbsent(placed.node(), _ -> new ArrayList<>())
+                            .add(placed.partition());
+                });
+        blame = new Blame(course, node -> hosted.getOrDefault(node, List.of()));
     }
 
     /// Where a partition is; nothing in a trace of a part of the system.
@@ -29,18 +33,15 @@ public final class Whereabouts {
         return Optional.ofNullable(places.get(partition));
     }
 
-    /// The kind of the fault that last took a partition out, if one has.
+    /// The kind of the fault that kept a partition out when it was declared failed, until its next
+    /// trouble; otherwise of the one that last kept it out, if one has.
     public Optional<String> fault(PartitionId partition) {
-        return Optional.ofNullable(faults.get(partition));
+        return blame.kind(partition);
     }
 
-    private void lost(Trace.Entry entry, PartitionDown down) {
-        for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
-            at = course.trace().get(at.cause());
-            if (at.what() instanceof FaultInjected fault) {
-                faults.put(down.partition(), fault.kind());
-                return;
-            }
-        }
+    /// The entry with which a later fault took over from the one that took a partition out, if the
+    /// partition is out and one has.
+    public Optional<Trace.Entry> takeover(PartitionId partition) {
+        return blame.takeover(partition);
     }
 }

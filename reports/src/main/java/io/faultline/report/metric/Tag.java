@@ -36,7 +36,9 @@ public enum Tag {
     ZONE,
     @Definition("the rack of that node")
     RACK,
-    @Definition("the kind of the fault that last took the partition out, or `none`")
+    @Definition(
+            "the kind of the fault that kept the partition out when it was suspected or declared"
+                    + " failed; if none did, of the last one that took it out, or `none`")
     FAULT,
     @Definition("the phase of a recovery")
     PHASE(

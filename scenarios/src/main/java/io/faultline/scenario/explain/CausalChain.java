@@ -33,6 +33,7 @@ import io.faultline.report.Narration;
 import io.faultline.report.Quantity;
 import io.faultline.report.course.Aside;
 import io.faultline.report.course.Authority;
+import io.faultline.report.course.Course;
 import io.faultline.scenario.explain.Silence.Reason;
 
 import java.time.Duration;
@@ -167,7 +168,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             case FaultInjected _ -> Reason.noted(Optional.empty());
             case StatusChanged change
                     when change.to() == PartitionStatus.FAILED && isOfTime(change.reason()) ->
-                    Reason.noted(suspicion(change.partition(), effect, trace));
+                    declared(change.partition(), effect, trace);
             case StatusChanged change
                     when change.to() == PartitionStatus.SUSPECTED
                             && change.reason() == StatusReason.HEARTBEAT_MISS ->
@@ -239,6 +240,25 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         return reason == StatusReason.HEARTBEAT_MISS || reason == StatusReason.CONFIRMED;
     }
 
+    /// A failure comes of its suspicion, unless another fault has kept the partition out since.
+    private static Reason declared(PartitionId partition, Trace.Entry failure, Trace trace) {
+        var suspicion = suspicion(partition, failure, trace);
+        var takeover = takeover(partition, failure, trace);
+        return takeover.isEmpty()
+                        || takeover.equals(suspicion.flatMap(it -> takeover(partition, it, trace)))
+                ? Reason.noted(suspicion)
+                : Reason.of(takeover.get(), Link.SILENCE, Reason.NOTHING_HEARD);
+    }
+
+    /// The fault that keeps a partition out at an entry, if it is not the one that took it out.
+    private static Optional<Trace.Entry> takeover(
+            PartitionId partition, Trace.Entry at, Trace trace) {
+        var course = new Course(trace);
+        var whereabouts = course.whereabouts();
+        course.readUntil(at.index());
+        return whereabouts.takeover(partition);
+    }
+
     private static Optional<Trace.Entry> suspicion(
             PartitionId partition, Trace.Entry failure, Trace trace) {
         return last(
@@ -307,7 +327,8 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                         || what instanceof PartitionUp up
                                                 && up.partition().equals(partition));
         if (truth.isPresent() && truth.get().what() instanceof PartitionDown) {
-            return Reason.of(truth.get(), Link.SILENCE, Reason.NOTHING_HEARD);
+            var out = takeover(partition, effect, trace).orElse(truth.get());
+            return Reason.of(out, Link.SILENCE, Reason.NOTHING_HEARD);
         }
         var reason =
                 silence.map(known -> known.of(partition, effect))

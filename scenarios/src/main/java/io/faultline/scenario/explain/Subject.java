@@ -2,10 +2,6 @@ package io.faultline.scenario.explain;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.PartitionStatus;
-import io.faultline.model.observation.Observed.Escalated;
-import io.faultline.model.observation.Observed.PartitionDown;
-import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.Result;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
@@ -28,7 +24,7 @@ import java.util.OptionalInt;
 /// @param since when what is to be explained began: the time of the observation that the judgement
 ///   points at, or the beginning of what was diagnosed
 /// @param witness the index of the observation that the judgement points at; if it points at none,
-///   of the last damage that was seen
+///   of the one that [Witness] chooses
 public record Subject(String name, String finding, SimTime since, OptionalInt witness) {
 
     private static final String BREAKS = "breaks ";
@@ -52,7 +48,7 @@ public record Subject(String name, String finding, SimTime since, OptionalInt wi
         var trace = result.reading();
         var pointed =
                 isBreach(judgement) ? breach(judgement, scenario, trace) : judgement.witness();
-        var witness = pointed.isPresent() ? pointed : lastDamage(trace);
+        var witness = pointed.isPresent() ? pointed : Witness.of(judgement, scenario, trace);
         var since =
                 witness.isPresent()
                         ? trace.get(witness.getAsInt()).time()
@@ -77,19 +73,6 @@ public record Subject(String name, String finding, SimTime since, OptionalInt wi
                 .flatMap(promise -> promise.check(trace, Rules.of(scenario.protocol())).stream())
                 .mapToInt(violation -> violation.entry())
                 .findFirst();
-    }
-
-    private static OptionalInt lastDamage(Trace trace) {
-        return trace.stream()
-                .filter(entry -> isDamage(entry.what()))
-                .mapToInt(Trace.Entry::index)
-                .reduce((_, last) -> last);
-    }
-
-    private static boolean isDamage(Object what) {
-        return what instanceof Escalated
-                || what instanceof PartitionDown
-                || what instanceof StatusChanged change && change.to() == PartitionStatus.FAILED;
     }
 
     /// What became of it, to be said after its name.
