@@ -4,6 +4,7 @@ import static java.util.Comparator.naturalOrder;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.random.Distribution;
+import io.faultline.model.Backoff;
 import io.faultline.model.Protocol;
 import io.faultline.model.barrier.OnDeadline;
 import io.faultline.model.cluster.Topology;
@@ -30,6 +31,9 @@ public record StabilisationBound(List<Term> terms) {
 
     private static final double HIGH = 0.999;
     private static final int MOST_LOSSES = 1000;
+    private static final int PHASES = 4;
+    private static final int LEAST_ATTEMPTS = 10;
+    private static final int MOST_ATTEMPTS = 1000;
 
     /// So that twice their sum is less than virtual time lasts.
     private static final Duration LONGEST = Duration.ofDays(4000);
@@ -98,6 +102,7 @@ public record StabilisationBound(List<Term> terms) {
         if (loss.isPositive()) {
             terms.add(new Term("loss", loss));
         }
+        addLeftBehind(terms, "backoff", backedOff(scenario));
         addLeftBehind(terms, "resend", resend(scenario));
         addLeftBehind(terms, "late messages", late(scenario));
         addLeftBehind(terms, "clocks", clocks(scenario, terms));
@@ -218,6 +223,7 @@ public record StabilisationBound(List<Term> terms) {
     /// Every partition may have to be recovered, so many at once, each with all its attempts.
     private static Duration recoveries(Topology topology, Protocol protocol) {
         var settings = protocol.recovery();
+        int attempts = attempts(settings);
         var recovery = Duration.ZERO;
         for (var level : settings.strategy().levels(settings)) {
             var phases = level.phases();
@@ -238,27 +244,49 @@ public record StabilisationBound(List<Term> terms) {
                                             ? transfers(topology, settings)
                                             : Duration.ZERO);
             var attempt = settings.pauseTimeout().plus(shorter(work, settings.timeout()));
-            recovery = recovery.plus(attempt.multipliedBy(settings.attempts()));
-            recovery = recovery.plus(backoffs(settings));
+            recovery = recovery.plus(attempt.multipliedBy(attempts));
+            recovery = recovery.plus(backoffs(settings.backoff(), attempts));
         }
         int turns = Math.max(1, Math.ceilDiv(atOnce(topology), settings.maxConcurrent()));
         return shorter(recovery, LONGEST).multipliedBy(turns + waves(topology, protocol) - 1);
     }
 
-    /// All waits between attempts, which may be very many.
-    private static Duration backoffs(RecoverySettings settings) {
+    /// The attempts that count. Without a limit, these are ten, or as many as it takes to get past
+    /// phases that fail at random.
+    private static int attempts(RecoverySettings settings) {
+        if (settings.attempts() != RecoverySettings.UNLIMITED) {
+            return settings.attempts();
+        }
+        double failure = 1 - StrictMath.pow(1 - settings.phaseFailure().value(), PHASES);
+        double needed = failure < 1 ? StrictMath.log(1 - HIGH) / StrictMath.log(failure) : 0;
+        return Math.clamp((long) Math.ceil(needed), LEAST_ATTEMPTS, MOST_ATTEMPTS);
+    }
+
+    /// The wait that unlimited attempts may have backed off to when the faults end.
+    private static Duration backedOff(Scenario scenario) {
+        var settings = scenario.protocol().recovery();
         var backoff = settings.backoff();
+        if (settings.attempts() != RecoverySettings.UNLIMITED || !backoff.grows()) {
+            return Duration.ZERO;
+        }
+        // The waits so far are a geometric series, whose sum is at most the time that has passed.
+        double passed = scenario.phases().parts().quiet().nanos();
+        double wait = backoff.base().toNanos() + (backoff.factor() - 1) * passed;
+        return backoff.jitter().longest(shorter(Duration.ofNanos((long) wait), backoff.cap()));
+    }
+
+    /// All waits between attempts, which may be very many.
+    private static Duration backoffs(Backoff backoff, int attempts) {
         var sum = Duration.ZERO;
         int k = 1;
-        for (; k < settings.attempts() && backoff.grows(); k++) {
+        for (; k < attempts && backoff.grows(); k++) {
             var wait = backoff.after(k);
             if (wait.equals(backoff.cap())) {
                 break;
             }
             sum = sum.plus(backoff.jitter().longest(wait));
         }
-        return sum.plus(
-                backoff.jitter().longest(backoff.after(k)).multipliedBy(settings.attempts() - k));
+        return sum.plus(backoff.jitter().longest(backoff.after(k)).multipliedBy(attempts - k));
     }
 
     /// How often, at worst, failures are found only after recoveries that were due to others.

@@ -183,7 +183,7 @@ final class Attempts {
     ///
     /// @return whether there will be another one
     boolean retryOrEscalate(PartitionId partition, int attempt) {
-        if (attempt < settings.attempts() * levels.size()) {
+        if (attempt < (long) settings.attempts() * levels.size()) {
             var backoff = backoffAfter(partition, attempt);
             Kronos.observe(new RetryScheduled(partition, attempt, backoff));
             pendingRetries++;

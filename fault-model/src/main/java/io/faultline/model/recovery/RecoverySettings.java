@@ -105,6 +105,9 @@ public record RecoverySettings(
                                 + " out, not at all")
                 Optional<BrakeSettings> brakes) {
 
+    /// The value of [#attempts] that stands for `unlimited`.
+    public static final int UNLIMITED = Integer.MAX_VALUE;
+
     public RecoverySettings {
         Require.atLeast(1, "maxConcurrent", maxConcurrent);
         Require.atLeast(1, "attempts", attempts);

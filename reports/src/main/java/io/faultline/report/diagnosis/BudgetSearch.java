@@ -4,11 +4,13 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Topology;
+import io.faultline.model.observation.Observed.AttemptTimedOut;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.NodeRestarted;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.QuorumGone;
+import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.Quantity;
 import io.faultline.report.Ranks;
@@ -26,6 +28,15 @@ import java.util.Optional;
 record BudgetSearch(Trace trace, Circumstances circumstances) {
 
     private static final int LEAST_ACTIVITIES = 10;
+
+    /// A limit of this many attempts or more stands for "retry forever".
+    private static final int ENDLESS = 1000;
+
+    /// With endless retries, the timeouts for each unwell partition that prove a livelock.
+    private static final int ENOUGH_TIMEOUTS = 10;
+
+    /// The same for attempts that fail in any way, which may be by chance.
+    private static final int ENOUGH_ATTEMPTS = 100;
 
     /// Much was done for long, and led nowhere.
     ///
@@ -104,16 +115,31 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         return circumstances.bound();
     }
 
+    private boolean retriesForever() {
+        return circumstances.rules().attempts() >= ENDLESS;
+    }
+
+    /// The longest pause within one effort. Endless retries may back off beyond the bound.
+    private Duration longestPause() {
+        return retriesForever()
+                ? trace.all(RetryScheduled.class)
+                        .map(RetryScheduled::backoff)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO)
+                        .plus(bound())
+                : bound();
+    }
+
     /// The longest time in which it was never better for good, if much was done in it.
     Optional<Finding> find(Stretch stretch) {
-        var moments = stretch.moments();
         int[] worst = worst(stretch);
         var efforts = new ArrayList<Finding>();
+        var longestPause = longestPause();
         int begin = 0;
         for (int i = 1; i <= worst.length; i++) {
             if (i == worst.length || worst[i] != worst[begin]) {
                 if (worst[begin] > 0) {
-                    efforts(stretch, begin, i, efforts);
+                    efforts(stretch, begin, i, longestPause, efforts);
                 }
                 begin = i;
             }
@@ -140,15 +166,16 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         return worst;
     }
 
-    /// The times in which something was done again and again, with no pause beyond the bound.
-    private void efforts(Stretch stretch, int begin, int end, List<Finding> efforts) {
+    /// The times in which something was done again and again, with no longer pause.
+    private void efforts(
+            Stretch stretch, int begin, int end, Duration longestPause, List<Finding> efforts) {
         var moments = stretch.moments();
         int first = -1;
         int last = -1;
         for (int i = Math.max(1, begin); i < end; i++) {
             if (moments.get(i).activities() > moments.get(i - 1).activities()) {
                 var pause = last < 0 ? Duration.ZERO : span(moments, last, i);
-                if (first < 0 || pause.compareTo(bound()) > 0) {
+                if (first < 0 || pause.compareTo(longestPause) > 0) {
                     effort(stretch, first, last, false).ifPresent(efforts::add);
                     first = i;
                 }
@@ -157,7 +184,7 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         }
         boolean atEnd = end == moments.size() && stretch.last() && last >= 0;
         boolean goesOn =
-                atEnd && stretch.end().since(moments.get(last).time()).compareTo(bound()) <= 0;
+                atEnd && stretch.end().since(moments.get(last).time()).compareTo(longestPause) <= 0;
         effort(stretch, first, last, goesOn).ifPresent(efforts::add);
     }
 
@@ -181,12 +208,17 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
             return Optional.empty();
         }
         var failures = failures(before.entry() + 1, moments.get(last).entry());
-        int enough =
-                Math.max(
-                        LEAST_ACTIVITIES,
-                        3 * circumstances.rules().attempts() * partitionsOf(failures));
+        int each = retriesForever() ? ENOUGH_TIMEOUTS : circumstances.rules().attempts();
+        int enough = Math.max(LEAST_ACTIVITIES, 3 * each * partitionsOf(failures));
         boolean isMuch = activities >= enough;
-        if (!isLong && !isMuch) {
+        long timeouts = isUnwell && retriesForever() ? timeoutsSince(before.entry()) : 0;
+        long unwell = moments.getLast().open();
+        boolean isEndless =
+                isUnwell
+                        && retriesForever()
+                        && (timeouts >= ENOUGH_TIMEOUTS * unwell
+                                || attempts >= ENOUGH_ATTEMPTS * unwell);
+        if (!isLong && !isMuch && !isEndless) {
             return Optional.empty();
         }
         // Well for less than the bound is not better for good.
@@ -195,16 +227,22 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
                         || stretch.end().since(moments.get(last).time()).compareTo(bound()) > 0;
         return Optional.of(
                 RecoveryLivelock.spinning(
-                        isLong && isMuch ? Certainty.FOUND : Certainty.SUSPECTED,
+                        isEndless || isLong && isMuch ? Certainty.FOUND : Certainty.SUSPECTED,
                         from,
                         isOver ? to : stretch.end(),
                         failures.isEmpty() ? before.entry() + 1 : failures.getFirst(),
-                        "recovery went on without lasting success: %s attempts, phases and restarts in %s; the limits are %s and %s"
-                                .formatted(
-                                        Quantity.count(activities),
-                                        Quantity.time(to.since(from).toNanos()),
-                                        Quantity.count(enough),
-                                        Quantity.time(circumstances.window().toNanos())),
+                        isEndless
+                                ? "recovery is retried without end: %s in %s, %s, and no lasting success"
+                                        .formatted(
+                                                Quantity.count(attempts, "attempt"),
+                                                Quantity.time(to.since(from).toNanos()),
+                                                Quantity.count(timeouts, "timeout"))
+                                : "recovery went on without lasting success: %s attempts, phases and restarts in %s; the limits are %s and %s"
+                                        .formatted(
+                                                Quantity.count(activities),
+                                                Quantity.time(to.since(from).toNanos()),
+                                                Quantity.count(enough),
+                                                Quantity.time(circumstances.window().toNanos())),
                         new Budget(
                                 before.entry() + 1,
                                 moments.get(last).entry(),
@@ -212,6 +250,15 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
                                 attempts,
                                 failures,
                                 List.copyOf(circumstances.ailing()))));
+    }
+
+    private long timeoutsSince(int entry) {
+        long timeouts = 0;
+        for (var at : trace.only(AttemptTimedOut.class)) {
+            var partition = ((AttemptTimedOut) at.what()).partition();
+            timeouts += at.index() > entry && !circumstances.ailing().contains(partition) ? 1 : 0;
+        }
+        return timeouts;
     }
 
     private List<Integer> failures(int from, int to) {

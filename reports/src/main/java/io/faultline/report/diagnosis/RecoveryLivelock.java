@@ -22,7 +22,8 @@ import java.util.Optional;
 ///   longer than the bound (a *lasso*); or so much was done for so long, at least `max(10, 3 ×
 ///   attempts × failed partitions)` attempts, phases and restarts in at least twice the bound, and
 ///   there was no lasting success (a *budget*). Of the latter, one without the other is only
-///   suspicion.
+///   suspicion. Retries without a limit that the run could reach are spinning if the run ends after
+///   ten timeouts, or a hundred attempts, for each partition that is unwell.
 ///
 /// A step is progress only if it is not undone: the measure is the worst that is still to come, the
 /// most partitions that are unwell at any later time. New incarnations and attempts are no
@@ -36,7 +37,9 @@ import java.util.Optional;
             + "after T, with a majority up in truth. `parked`: partitions have failed, no recovery"
             + " is running, and no pending event could change that. `spinning`: the same cycle of"
             + " abstract states three times in a row for longer than B, or max(10, 3 · attempts ·"
-            + " failed partitions) attempts, phases and restarts in W, without lasting improvement")
+            + " failed partitions) attempts, phases and restarts in W, without lasting improvement."
+            + " If `attempts` is `unlimited` or at least 1000: the run ends unwell after 10"
+            + " timeouts or 100 attempts for each failed partition")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";

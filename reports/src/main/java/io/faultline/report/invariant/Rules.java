@@ -82,7 +82,7 @@ public record Rules(
 
     /// How many attempts a recovery may make in all.
     int maxAttempts() {
-        return attempts * levelsMove.size();
+        return Math.clamp((long) attempts * levelsMove.size(), 0, Integer.MAX_VALUE);
     }
 
     /// Whether entities move in an attempt.

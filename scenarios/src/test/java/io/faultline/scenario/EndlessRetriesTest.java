@@ -1,0 +1,57 @@
+package io.faultline.scenario;
+
+import static io.faultline.scenario.InlineRuns.judgement;
+import static io.faultline.scenario.InlineRuns.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.verdict.Answer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A recovery that takes 8 s is retried without a limit.
+class EndlessRetriesTest {
+
+    private static final String SYSTEM =
+            """
+            topology: { partitions: 3, network: { latency: 2ms } }
+            protocol:
+              detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 3s }
+              recovery: { strategy: { kind: barrier-sync, sync: { takes: 8s } }, %s }
+            phases: { chaos: 30s, quiet: %s }
+            faults: [{ during: 5s..20s, crash: { nodes: [n1] } }]
+            expect: { never: [recovery-livelock] }
+            observe: { messages: false }
+            """;
+
+    private static final String STEADY = ", backoff: { base: 1s, factor: 1 }";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5000" + STEADY, "2147483647" + STEADY, "2147483647"})
+    void attemptsThatAllTimeOutAreALivelock(String attempts) {
+        var result = run(SYSTEM, "timeout: 4s, attempts: " + attempts, "10m");
+
+        assertThat(result.verdict().exitCode()).isEqualTo(3);
+        assertThat(result.findings())
+                .filteredOn(it -> it.is("recovery-livelock{spinning}"))
+                .singleElement()
+                .matches(it -> it.isCertain() && it.certificate().verify(result.trace()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"timeout: 20s", "timeout: 20s, phaseFailure: 30%"})
+    void attemptsThatCanSucceedAreNone(String settings) {
+        var result = run(SYSTEM, settings + ", attempts: 2147483647" + STEADY, "10m");
+
+        assertThat(result.verdict().exitCode()).isZero();
+    }
+
+    @Test
+    void aFewTimeoutsProveNothing() {
+        var result = run(SYSTEM, "timeout: 4s, attempts: 5000" + STEADY, "20s");
+
+        assertThat(judgement(result, "never").answer()).isEqualTo(Answer.INCONCLUSIVE);
+    }
+}
