@@ -316,6 +316,13 @@ public final class BucketMap {
         return decide(get(bucket).handedOver());
     }
 
+    /// Adopts all decisions of the previous controller, including those that have not reached any
+    /// partition yet.
+    public void inherit(BucketMap before) {
+        before.buckets.stream().filter(it -> !it.equals(get(it.id()))).forEach(this::decide);
+        bare.or(before.bare);
+    }
+
     /// Takes over what was decided about a bucket by another controller, if it is news.
     ///
     /// @param bucket as a partition knows it that stores it

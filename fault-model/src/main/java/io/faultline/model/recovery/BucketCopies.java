@@ -122,6 +122,11 @@ final class BucketCopies {
         byReceiver.get(copy.to).remove(copy);
     }
 
+    /// The copies on their way that are to be replicas.
+    Stream<Copy> replicas() {
+        return open.values().stream().filter(copy -> copy.plan.isEmpty());
+    }
+
     /// Whether a copy of a bucket is on its way.
     boolean areUnderWay(int bucket) {
         return !receivers(bucket).isEmpty();

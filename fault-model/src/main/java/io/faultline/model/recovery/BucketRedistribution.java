@@ -106,8 +106,17 @@ final class BucketRedistribution implements Redistribution {
         return Optional.of(costs);
     }
 
-    /// A controller of a later term learns from the partitions what was decided before it. They
-    /// know which buckets they were given and in which epoch.
+    /// Decisions are replicated, so a successor knows all of them. The partitions alone cannot tell
+    /// it: one that was paused or cut off reports a decision that has been replaced since.
+    @Override
+    public void inherit(Redistribution before) {
+        if (before instanceof BucketRedistribution buckets) {
+            map.inherit(buckets.map);
+            replicas.inherit(buckets.replicas);
+        }
+    }
+
+    /// A controller of a later term asks the partitions which buckets they store.
     @Override
     public void meet(List<Partition> partitions, List<Mover> movers) {
         keepers = partitions.stream().flatMap(each -> each.keeper().stream()).toList();
@@ -229,7 +238,8 @@ final class BucketRedistribution implements Redistribution {
         tell();
     }
 
-    // Decisions.
+    // Decisions. A controller that has a successor makes none: a partition that still obeys it
+    // would delete a copy on which the successor relies.
 
     /// Has others own buckets that their owner cannot serve, as far as they have copies.
     private void takeOver(List<Bucket> buckets) {
@@ -355,7 +365,7 @@ final class BucketRedistribution implements Redistribution {
                     if (copy.plan.isPresent()) {
                         copy.plan.get().missing.remove(copy.bucket);
                         completeIfNothingIsMissing(copy.plan.get());
-                    } else if (map.missing(copy.bucket) > 0) {
+                    } else if (map.missing(copy.bucket) > 0 && !context.isSuperseded()) {
                         decide(map.get(copy.bucket), map.addReplica(copy.bucket, copy.to));
                     } else {
                         untold.add(copy.to);
@@ -381,6 +391,9 @@ final class BucketRedistribution implements Redistribution {
             }
         }
         if (isFirst) {
+            if (healthy.test(partition)) {
+                replicas.returned(partition);
+            }
             resume();
         } else if (told.getOrDefault(partition, 0L) == stored.version()) {
             lacks(
@@ -392,7 +405,9 @@ final class BucketRedistribution implements Redistribution {
 
     private void handedOver(Bucket bucket) {
         var known = map.get(bucket.id());
-        if (known.epoch() == bucket.epoch() && known.from().isPresent()) {
+        if (known.epoch() == bucket.epoch()
+                && known.from().isPresent()
+                && !context.isSuperseded()) {
             map.settle(bucket.id());
             untold.add(known.from().get());
         }
@@ -411,6 +426,9 @@ final class BucketRedistribution implements Redistribution {
     }
 
     private void withoutReplicas(PartitionId partition, List<Bucket> buckets) {
+        if (context.isSuperseded()) {
+            return;
+        }
         var lost = buckets.stream().filter(it -> it.replicas().contains(partition)).toList();
         lost.forEach(bucket -> decide(bucket, map.removeReplica(bucket.id(), partition)));
         replicas.lost(partition, lost);
@@ -419,7 +437,7 @@ final class BucketRedistribution implements Redistribution {
     /// What a partition has not handed over yet, it never will.
     private void withoutFormerOwner(PartitionId partition, List<Bucket> buckets) {
         for (var bucket : buckets) {
-            if (bucket.from().filter(partition::equals).isPresent()) {
+            if (bucket.from().filter(partition::equals).isPresent() && !context.isSuperseded()) {
                 untold.addAll(map.settle(bucket.id()).parties().toList());
             }
         }

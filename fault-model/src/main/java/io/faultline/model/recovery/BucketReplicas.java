@@ -6,11 +6,11 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.recovery.BucketCopies.Copy;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -25,7 +25,7 @@ final class BucketReplicas {
     private final Deadlines deadlines;
 
     // What failed partitions had, and what may be made anywhere.
-    private final Map<PartitionId, SortedSet<Integer>> lost = new HashMap<>(); // never iterated
+    private final Map<PartitionId, SortedSet<Integer>> lost = new TreeMap<>();
     private final SortedSet<Integer> due = new TreeSet<>();
 
     /// @param healthy whether the controller believes a partition to be healthy
@@ -42,6 +42,15 @@ final class BucketReplicas {
         this.healthy = healthy;
         this.rebuildAfter = rebuildAfter;
         this.deadlines = new Deadlines(context, partitions, "rebuild", this::waitNoLonger);
+    }
+
+    /// Takes over the replicas that the previous controller had yet to make. The wait for the
+    /// partitions that had them starts again, and copies that were on their way are sent again.
+    void inherit(BucketReplicas before) {
+        before.lost.forEach(
+                (partition, ids) -> lost(partition, ids.stream().map(map::get).toList()));
+        before.copies.replicas().forEach(copy -> lost(copy.to, List.of(map.get(copy.bucket))));
+        due.addAll(before.due);
     }
 
     /// A partition no longer has copies that count.

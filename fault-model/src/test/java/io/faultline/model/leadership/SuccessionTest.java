@@ -73,8 +73,8 @@ class SuccessionTest {
                         "6325 StatusChanged P3 FAILED HEALTHY RECOVERED");
     }
 
-    /// The buckets of n3 and n4 are where they were not at the start, of which the next leader
-    /// knows nothing before partitions have told it.
+    /// The buckets of n3 and n4 are where they were not at the start when the next leader takes
+    /// over.
     @Test
     void theNextLeaderHasNoBucketForgotten() {
         var buckets =
