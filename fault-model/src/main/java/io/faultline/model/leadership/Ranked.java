@@ -20,6 +20,10 @@ import java.util.Optional;
 ///
 /// Terms are numbered so that no two members take the same one: of n members the first takes 1, n +
 /// 1, 2 n + 1, and so on, each time the next one after all of which it has heard.
+///
+/// Two members can hear each other and both come first, each among those that it believes to be
+/// there. They then outbid each other's terms. A leader does that at most n times between two of
+/// its regular heartbeats, or the two would take terms as fast as the network carries messages.
 @Entity
 final class Ranked extends Candidate {
 
@@ -30,6 +34,7 @@ final class Ranked extends Candidate {
     private final long[] leads;
 
     private long latest;
+    private int outbids;
     private Optional<Timer> heartbeat = Optional.empty();
     private Optional<Timer> check = Optional.empty();
 
@@ -82,6 +87,7 @@ final class Ranked extends Candidate {
 
     /// It is time to say that it is there.
     public void sayHello() {
+        outbids = 0;
         beat();
     }
 
@@ -142,7 +148,8 @@ final class Ranked extends Candidate {
             }
         } else if (!enough) {
             stepDown(StepDownCause.NO_MAJORITY);
-        } else if (!isLeading() || leadingTerm() < latest) {
+        } else if (!isLeading() || leadingTerm() < latest && outbids < leads.length) {
+            outbids = isLeading() ? outbids + 1 : 0;
             stepDown(StepDownCause.LATER_TERM);
             latest = next(latest);
             lead(latest);
