@@ -311,8 +311,16 @@ public final class Coordinator extends Actor implements FaultHandler {
     public void leaveOffice() {
         isOutOfOffice = true;
         hasLeft = true;
-        mandate.ifPresent(Mandate::end);
+        mandate.ifPresent(held -> held.end().forEach(back -> this.recovered(back)));
         mandate = Optional.empty();
+    }
+
+    /// A recovery was complete at the instant at which the controller left office, as when both
+    /// were due during a pause. Its partition is healthy, unless a successor has judged already.
+    public void recovered(PartitionId partition) {
+        if (succession.last().filter(last -> last.view() == view).isPresent()) {
+            suspicions.restore(partition, StatusReason.RECOVERED).ifPresent(this::follow);
+        }
     }
 
     // Steps.

@@ -109,8 +109,12 @@ final class Mandate {
     }
 
     /// Breaks off what is under way.
-    void end() {
+    ///
+    /// @return the partitions whose recovery was complete at this instant, and that have yet to be
+    ///   declared healthy
+    List<PartitionId> end() {
         recoveries.end();
+        return phaseWork.completed();
     }
 
     long term() {

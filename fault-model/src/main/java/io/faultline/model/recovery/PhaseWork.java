@@ -20,6 +20,7 @@ final class PhaseWork {
     private final boolean standbysSuffice;
     private final BitSet started = new BitSet();
     private final BitSet toBeStarted = new BitSet();
+    private final BitSet completed = new BitSet();
     private List<Supervisor> supervisors = List.of();
 
     /// @param hazards what makes recoveries fail at the time
@@ -169,6 +170,23 @@ final class PhaseWork {
     /// place.
     boolean isBack(PartitionId partition) {
         return !standbysSuffice || contacts.isInTouch(partition);
+    }
+
+    /// A recovery is complete, and its partition is back. The controller declares it healthy in its
+    /// next event.
+    void complete(PartitionId partition) {
+        completed.set(partition.rank());
+        restart(partition);
+    }
+
+    /// The controller has handled the end of an attempt.
+    void concluded(PartitionId partition) {
+        completed.clear(partition.rank());
+    }
+
+    /// The partitions that are back, and that the controller has yet to declare healthy.
+    List<PartitionId> completed() {
+        return completed.stream().mapToObj(PartitionId::new).toList();
     }
 
     private Node host(PartitionId partition) {

@@ -363,6 +363,7 @@ final class Recoveries {
             PartitionId partition, int attempt, boolean succeeded, boolean inconsistent) {
         attempts.finish(partition, attempt, succeeded, inconsistent);
         redistribution.attemptOver(partition);
+        work.concluded(partition);
         boolean isBack = succeeded && work.isBack(partition);
         if (isBack) {
             suspicions.restore(partition, StatusReason.RECOVERED).ifPresent(follow);

@@ -214,7 +214,7 @@ public class Recovery implements Hosted {
         breakOff();
         context.subscribers().announce(new PhaseEntered(partition, end, attempt));
         if (end == RecoveryPhase.COMPLETE && work.isBack(partition)) {
-            work.restart(partition);
+            work.complete(partition);
         }
         whenOver.accept(end == RecoveryPhase.COMPLETE);
     }
