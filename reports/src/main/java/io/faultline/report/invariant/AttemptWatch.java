@@ -8,6 +8,7 @@ import io.faultline.model.observation.Observed.EntitiesRestored;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.LockGranted;
+import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.PauseTimedOut;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.Resumed;
@@ -110,6 +111,8 @@ final class AttemptWatch {
         var replacement = new HashMap<PartitionId, Integer>();
         var underWay = new HashSet<PartitionId>();
         course.on(LockGranted.class).then((_, granted) -> underWay.add(granted.partition()));
+        // A recovery that is called off before its first phase finishes no attempt.
+        course.on(LockReleased.class).then((_, it) -> underWay.remove(it.partition()));
         course.on(AttemptFinished.class)
                 .then((entry, attempt) -> {
                     underWay.remove(attempt.partition());

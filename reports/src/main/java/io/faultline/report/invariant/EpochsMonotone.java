@@ -7,6 +7,7 @@ import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.LockGranted;
+import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.NodeRestarted;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.RoundBroken;
@@ -68,6 +69,8 @@ final class EpochsMonotone {
                     }
                 });
         course.on(LockGranted.class).then((_, it) -> underWay.add(it.partition()));
+        // A recovery that is called off before its first phase finishes no attempt.
+        course.on(LockReleased.class).then((_, it) -> underWay.remove(it.partition()));
         course.on(StatusChanged.class)
                 .then((_, it) -> {
                     if (it.to() == PartitionStatus.FAILED && !underWay.contains(it.partition())) {
