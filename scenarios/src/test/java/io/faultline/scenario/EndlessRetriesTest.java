@@ -4,6 +4,7 @@ import static io.faultline.scenario.InlineRuns.judgement;
 import static io.faultline.scenario.InlineRuns.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.report.verdict.Answer;
 
@@ -29,7 +30,7 @@ class EndlessRetriesTest {
     private static final String STEADY = ", backoff: { base: 1s, factor: 1 }";
 
     @ParameterizedTest
-    @ValueSource(strings = {"5000" + STEADY, "2147483647" + STEADY, "2147483647"})
+    @ValueSource(strings = {"5000" + STEADY, "unlimited" + STEADY, "unlimited"})
     void attemptsThatAllTimeOutAreALivelock(String attempts) {
         var result = run(SYSTEM, "timeout: 4s, attempts: " + attempts, "10m");
 
@@ -43,7 +44,7 @@ class EndlessRetriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"timeout: 20s", "timeout: 20s, phaseFailure: 30%"})
     void attemptsThatCanSucceedAreNone(String settings) {
-        var result = run(SYSTEM, settings + ", attempts: 2147483647" + STEADY, "10m");
+        var result = run(SYSTEM, settings + ", attempts: unlimited" + STEADY, "10m");
 
         assertThat(result.verdict().exitCode()).isZero();
     }
@@ -53,5 +54,19 @@ class EndlessRetriesTest {
         var result = run(SYSTEM, "timeout: 4s, attempts: 5000" + STEADY, "20s");
 
         assertThat(judgement(result, "never").answer()).isEqualTo(Answer.INCONCLUSIVE);
+    }
+
+    @Test
+    void unlimitedIsWrittenBackAsTheWord() {
+        var scenario = InlineRuns.scenario(SYSTEM, "attempts: unlimited", "1m");
+
+        assertThat(ScenarioWriter.write(scenario)).contains("attempts: unlimited");
+    }
+
+    @Test
+    void anotherWordIsRefusedWithTheRightOne() {
+        assertThatThrownBy(() -> InlineRuns.scenario(SYSTEM, "attempts: forever", "1m"))
+                .hasMessageContaining(
+                        "'attempts' takes a whole number or unlimited, but was 'forever'");
     }
 }

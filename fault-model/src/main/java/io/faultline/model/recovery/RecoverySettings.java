@@ -5,6 +5,7 @@ import io.faultline.model.Definition;
 import io.faultline.model.Probability;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
+import io.faultline.model.Unlimited;
 import io.faultline.model.balancer.Loads;
 
 import java.time.Duration;
@@ -45,8 +46,11 @@ public record RecoverySettings(
                         byDefault = "false")
                 boolean keepsPermit,
         @Setting(
-                        value = "how many attempts are made in all, by each level of the strategy",
+                        value =
+                                "how many attempts are made in all, by each level of the strategy;"
+                                        + " `unlimited` never leaves the first level",
                         byDefault = "3")
+                @Unlimited
                 int attempts,
         @Setting(value = "the waits between attempts", byDefault = "{}") Backoff backoff,
         @Setting(

@@ -9,6 +9,7 @@ import io.faultline.model.Door;
 import io.faultline.model.Kind;
 import io.faultline.model.Shorthand;
 import io.faultline.model.Sought;
+import io.faultline.model.Unlimited;
 import io.faultline.report.Quantity;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -410,7 +411,21 @@ public final class Binder {
         var given = mapping.get(name).filter(_ -> version.has(component));
         var byDefault = version.byDefault(component);
         if (given.isPresent()) {
-            return value(component.type(), given.get(), below(path, name), name);
+            var node = given.get();
+            if (component.mayBeUnlimited()
+                    && node instanceof Scalar word
+                    && word.type() == Yaml.Type.TEXT
+                    && YamlReader.typeOf(word.text()) == Yaml.Type.TEXT) {
+                if (!word.text().equals(Unlimited.WORD)) {
+                    problems.add(
+                            word.place(),
+                            "'%s' takes a whole number or %s, but was '%s'"
+                                    .formatted(name, Unlimited.WORD, word.text()));
+                    return FAILED;
+                }
+                node = new Scalar(word.place(), "" + Integer.MAX_VALUE, Yaml.Type.INTEGER);
+            }
+            return value(component.type(), node, below(path, name), name);
         }
         if (!byDefault.equals(component.byDefault())) {
             implied.put(below(path, name), byDefault);

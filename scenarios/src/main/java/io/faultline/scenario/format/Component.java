@@ -3,6 +3,7 @@ package io.faultline.scenario.format;
 import io.faultline.model.Others;
 import io.faultline.model.Setting;
 import io.faultline.model.Table;
+import io.faultline.model.Unlimited;
 import io.faultline.model.Unwrapped;
 
 import java.lang.reflect.Constructor;
@@ -108,6 +109,11 @@ public record Component(
 
     boolean isInline() {
         return !family.isEmpty();
+    }
+
+    /// Whether a file may say `unlimited` instead of a number.
+    boolean mayBeUnlimited() {
+        return path.getLast().isAnnotationPresent(Unlimited.class);
     }
 
     /// Whether a file may leave it out although it has no default.

@@ -7,6 +7,7 @@ import static io.faultline.scenario.format.Component.raw;
 import io.faultline.model.Door;
 import io.faultline.model.Kind;
 import io.faultline.model.Shorthand;
+import io.faultline.model.Unlimited;
 
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -292,7 +293,11 @@ public final class JsonSchema {
         if (!component.description().isEmpty()) {
             property.put("description", component.description());
         }
-        property.putAll(typeOf(component.type()));
+        var type = typeOf(component.type());
+        property.putAll(
+                component.mayBeUnlimited()
+                        ? object("anyOf", List.of(type, object("enum", List.of(Unlimited.WORD))))
+                        : type);
         var byDefault = version.byDefault(component);
         if (!byDefault.isEmpty()) {
             property.put("default", standard(byDefault));

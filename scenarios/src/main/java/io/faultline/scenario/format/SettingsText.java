@@ -168,7 +168,7 @@ public final class SettingsText {
         return Stream.of(
                 List.of(
                         "`" + name(type, part) + "`",
-                        type(part.type(), page),
+                        type(part.type(), page) + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
                         byDefault,
                         Range.of(type, part),
                         meaning + choices(part.type())));

@@ -3,6 +3,7 @@ package io.faultline.scenario.format;
 import io.faultline.model.Kind;
 import io.faultline.model.Shorthand;
 import io.faultline.model.Sought;
+import io.faultline.model.Unlimited;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
@@ -176,6 +177,9 @@ public final class Unbinder {
                     continue;
                 }
                 value = optional.get();
+            }
+            if (component.mayBeUnlimited() && value.equals(Integer.MAX_VALUE)) {
+                value = Unlimited.WORD;
             }
             if (component.hasOthers()) {
                 entries.addAll(mapping((Map<?, ?>) value).entries());
