@@ -13,7 +13,7 @@ cassandra:
       lines: [https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/FailureDetector.java#L509]
     - what: "after a pause of its own of 5 s a node marks no other down for 5 s"
       lines: [https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/FailureDetector.java#L342]
-  missing: ["that nodes which are taken to be dead are told less often", "that nothing is copied until an operator replaces a node"]
+  missing: ["that nodes which are taken to be dead are told less often", "that nothing is copied until an operator replaces a node", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
   parameters:
     phi_convict_threshold: { is: "8" }
     cassandra.max_local_pause_in_ms: { is: 5s, unit: ms, or: [maxLocalPause] }
@@ -82,7 +82,7 @@ consul:
       lines: [https://github.com/hashicorp/memberlist/blob/v0.6.0/config.go#L312]
     - what: "a suspicion lasts 4 s among ten, and up to six times that without others that say the same"
       lines: [https://github.com/hashicorp/memberlist/blob/v0.6.0/suspicion.go#L85]
-  missing: ["that a failed server is removed from the quorum of servers"]
+  missing: ["that a failed server is removed from the quorum of servers", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
   parameters:
     gossip_lan.probe_interval: { is: 1s, unit: s, or: [probeInterval] }
     gossip_lan.probe_timeout: { is: 500ms, unit: s, or: [probeTimeout] }
@@ -151,12 +151,13 @@ etcd:
       lines: [https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L862]
     - what: "a tick is a heartbeat interval, and the rest of the division is left out"
       lines: [https://github.com/etcd-io/etcd/blob/v3.6.14/server/embed/config.go#L1498]
-  missing: []
+  missing: ["that no write succeeds during an election: here members that hear a majority continue to answer", "that serializable reads succeed without a quorum"]
   parameters:
     heartbeat-interval: { is: 100ms, unit: ms }
     election-timeout: { is: 1s, unit: ms }
   protocol:
     leadership: { kind: election, heartbeat: = heartbeat-interval, timeout: = election-timeout // heartbeat-interval * heartbeat-interval .. 2 * election-timeout // heartbeat-interval * heartbeat-interval, preVote: true, loyalty: = election-timeout, resign: = 1.5 * election-timeout, tick: = heartbeat-interval }
+  withClients: { noQuorum: { reaction: refuse-all, heartbeat: = election-timeout / 2, silence: = 1.5 * election-timeout } }
 hazelcast:
   about: members of Hazelcast, which the oldest of them removes
   version: "5.5.0"
@@ -175,7 +176,7 @@ hazelcast:
       lines: [https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/server/tcp/TcpServerConnectionErrorHandler.java#L42]
     - what: "after a pause of its own of 30 s a member counts all others as heard"
       lines: [https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/cluster/impl/ClusterHeartbeatManager.java#L448]
-  missing: []
+  missing: ["that the loss of the oldest member takes longer: the next one first claims its role, and waits up to 120 s for all others to agree (hazelcast.mastership.claim.timeout.seconds)", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
   parameters:
     hazelcast.heartbeat.interval.seconds: { is: 5s, unit: s, or: [heartbeatInterval] }
     hazelcast.max.no.heartbeat.seconds: { is: 60s, unit: s, or: [maxNoHeartbeat] }
@@ -228,7 +229,7 @@ kafka-brokers:
       lines: [https://github.com/apache/kafka/blob/4.0.0/metadata/src/main/java/org/apache/kafka/controller/QuorumController.java#L1659]
     - what: "the time-out is 9 s, and the next heartbeat is sent 2 s after the answer to the last one"
       lines: [https://github.com/apache/kafka/blob/4.0.0/server/src/main/java/org/apache/kafka/server/config/KRaftConfigs.java#L45]
-  missing: ["that other replicas lead, and lost copies are not made anew"]
+  missing: ["that other replicas lead, unless recovery.strategy is failover", "that lost replicas are not rebuilt: buckets.rebuildAfter decides that", "the failover of the controller"]
   parameters:
     broker.session.timeout.ms: { is: 9s, unit: ms, or: [sessionTimeout] }
     broker.heartbeat.interval.ms: { is: 2s, unit: ms, or: [heartbeatInterval] }
@@ -281,12 +282,13 @@ mongodb:
       lines: [https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/oplog_fetcher.cpp#L154]
     - what: "a primary steps down when it has had no news of a majority for the time-out"
       lines: [https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/topology_coordinator.cpp#L1361]
-  missing: ["that a new primary first catches up", "that elections come up to 2 s later while clients write, since each write is a sign of life"]
+  missing: ["that no write succeeds during an election: here members that hear a majority continue to answer", "that a new primary first catches up", "that elections come up to 2 s later while clients write, since each write is a sign of life"]
   parameters:
     electionTimeoutMillis: { is: 10s, unit: ms, or: [electionTimeout] }
     heartbeatIntervalMillis: { is: 2s, unit: ms, or: [heartbeatInterval] }
   protocol:
     leadership: { kind: election, heartbeat: = electionTimeoutMillis / 2 at most heartbeatIntervalMillis, timeout: = electionTimeoutMillis .. 1.15 * electionTimeoutMillis, preVote: true, resign: = electionTimeoutMillis }
+  withClients: { noQuorum: { reaction: refuse-writes, heartbeat: = electionTimeoutMillis / 2 at most heartbeatIntervalMillis, silence: = electionTimeoutMillis } }
 orleans:
   about: silos of Orleans, which ask each other and vote on who is dead
   version: "10.2.2"
@@ -335,7 +337,7 @@ patroni:
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/dcs/etcd3.py#L572]
     - what: "loop_wait and retry_timeout are made smaller if they do not fit into ttl"
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/config.py#L305]
-  missing: ["that a replica takes 1 s to 1.5 s until it accepts writes", "that PostgreSQL is restarted for up to 300 s if only that has failed"]
+  missing: ["that a replica takes 1 s to 1.5 s until it accepts writes", "that PostgreSQL is restarted for up to 300 s if only that has failed", "that only the holder of the lock accepts writes: here every member answers its clients"]
   parameters:
     ttl: { is: 30s, unit: s }
     loop_wait: { is: 10s, unit: s }
@@ -367,6 +369,7 @@ pekko:
   protocol:
     detector: { kind: phi-accrual, heartbeat: = heartbeat-interval, threshold: = threshold, window: 1000, deviation: = min-std-deviation, pause: = acceptable-heartbeat-pause, confirm: = stable-after, check: 1s, watch: full-mesh }
     members: { noQuorum: { reaction: exit, silence: = 5s + stable-after }, returns: as-new, restart: 10m }
+    leadership: { kind: fixed, placement: with-majority }
 rabbitmq:
   about: nodes of RabbitMQ, which tick each other as all nodes of Erlang do
   version: "4.2.9"
@@ -383,7 +386,7 @@ rabbitmq:
       lines: [https://github.com/erlang/otp/blob/OTP-27.3.4.1/lib/kernel/src/dist_util.erl#L1157]
     - what: "the tick time is 60 s by default"
       lines: [https://github.com/rabbitmq/rabbitmq-server/blob/v4.2.9/deps/rabbit/docs/rabbitmq.conf.example#L874]
-  missing: ["quorum queues, whose leaders are elected"]
+  missing: ["quorum queues, whose leaders are elected", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
   parameters:
     net_ticktime: { is: 60s, unit: s }
     net_tickintensity: { is: "4" }
@@ -412,7 +415,7 @@ redis-sentinel:
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L5462]
     - what: "a sentinel that finds it down asks the others at once, and sees at its next look whether a quorum agrees"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L4693, https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L4595]
-  missing: ["that sentinels have nodes of their own"]
+  missing: ["that sentinels have nodes of their own", "that a failed attempt is repeated only after twice failover-timeout"]
   parameters:
     down-after-milliseconds: { is: 30s, unit: ms, or: [downAfter] }
     quorum: { is: "2", or: [monitor] }
@@ -427,7 +430,9 @@ redis-sentinel:
       closed: asked
       watch: { kind: full-mesh, accusers: = quorum, votes: { valid: 5s, every: 1s, waits: 52ms..100ms } }
     suspicion: { healing: by-heartbeat, ownPause: { longer: 2s, quiet: 30s } }
-    quorum: ungated
+    quorum: strict-majority
+    leadership: { kind: fixed, placement: with-majority }
+    recovery: { agreement: majority, requeueEscalated: true }
 redis-cluster:
   about: masters of Redis Cluster, of which most have to miss another before a replica takes over
   version: "7.4.1"
@@ -460,6 +465,7 @@ redis-cluster:
       sampling: { every: 1s, among: 5, replicas: 1 }
     suspicion: { healing: by-heartbeat }
     members: { noQuorum: { reaction: refuse-all, silence: = cluster-node-timeout }, returns: { kind: on-probation, well: = cluster-node-timeout at most 5s at least 500ms } }
+    leadership: { kind: fixed, placement: with-majority }
 zookeeper-sessions:
   about: clients of Apache ZooKeeper, whose sessions end when they are silent
   version: "3.9.5"

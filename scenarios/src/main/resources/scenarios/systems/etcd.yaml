@@ -16,7 +16,7 @@ faults:
   - during: 3m..5m
     zone-outage: { zones: [z2] }
   - during: 6m..8m # a slow night
-    flapping: { nodes: { mode: all }, down: 1500ms, up: 15s, by: pause }
+    flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   never: [split-brain]
 thresholds: { leaderless.duration: ["max<5s"], leader.changes: [">3"] }

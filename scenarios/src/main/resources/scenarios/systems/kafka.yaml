@@ -9,7 +9,7 @@ topology:
   network: { latency: 300us..1ms }
 protocol:
   preset: kafka-brokers
-  recovery: { strategy: { kind: failover, promote: 100ms, cooldown: 0s }, maxConcurrent: 30 }
+  recovery: { strategy: { kind: failover, promote: 100ms }, maxConcurrent: 30 }
 workload: { rate: 1/s, service: 2ms }
 phases: { warmup: 30s, chaos: 8m, quiet: 1m }
 faults:
@@ -18,7 +18,7 @@ faults:
   - during: 3m..5m
     zone-outage: { zones: [z2] }
   - during: 6m..8m # a slow night
-    flapping: { nodes: { mode: all }, down: 1500ms, up: 15s, by: pause }
+    flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   always: [no-false-failure]
   eventually: [{ all-healthy: { within: auto } }]

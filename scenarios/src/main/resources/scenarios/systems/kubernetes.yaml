@@ -17,7 +17,7 @@ faults:
   - during: 5m..13m
     zone-outage: { zones: [z2] }
   - during: 14m..16m # a slow night
-    flapping: { nodes: { mode: all }, down: 1500ms, up: 15s, by: pause }
+    flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   always: [no-false-failure]
   eventually: [{ all-healthy: { within: auto } }]

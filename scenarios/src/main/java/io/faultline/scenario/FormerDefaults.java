@@ -7,6 +7,7 @@ import io.faultline.model.checkpoint.CheckpointSettings;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.detector.Gossip;
 import io.faultline.model.detector.Swim;
+import io.faultline.model.leadership.Fixed;
 import io.faultline.model.recovery.Failover;
 import io.faultline.model.recovery.RecoverySettings;
 import io.faultline.scenario.format.FormatVersion;
@@ -36,6 +37,7 @@ final class FormerDefaults {
                             added(CheckpointSettings.class, "timeoutWaits", "true"),
                             added(Swim.class, "members", "partitions"),
                             added(Gossip.class, "members", "partitions"),
+                            added(Fixed.class, "placement"),
                             added(Scenario.class, "programs"),
                             added(Scenario.class, "roles"),
                             added(Topology.class, "names")));

@@ -99,8 +99,7 @@ final class ProtocolChecks extends Checks {
         if (leadership.isEmpty() || leadership.get().value() instanceof Fixed) {
             return;
         }
-        for (var part :
-                List.of("barrier", "balancer", "ghosts", "monitor", "dependencies", "members")) {
+        for (var part : List.of("barrier", "balancer", "ghosts", "monitor", "dependencies")) {
             bindings.at("protocol." + part, Part.class)
                     .ifPresent(found -> needsCoordinator(part, found.place()));
         }

@@ -29,6 +29,7 @@ import java.util.Optional;
 public class AccusationCollector extends Actor implements StatusListener {
 
     private final Coordinator coordinator;
+    private final Healing healing;
     private final int needed;
     private final Accusations accusations;
     private final Optional<Votes> votes;
@@ -41,9 +42,14 @@ public class AccusationCollector extends Actor implements StatusListener {
 
     /// @param watchers of each partition, in order of rank
     public AccusationCollector(
-            Node host, Coordinator coordinator, Watch watch, List<List<PartitionId>> watchers) {
+            Node host,
+            Coordinator coordinator,
+            Healing healing,
+            Watch watch,
+            List<List<PartitionId>> watchers) {
         super("jury", host);
         this.coordinator = coordinator;
+        this.healing = healing;
         this.needed = watch.accusers(watchers.size());
         boolean haveAgreed = watch.votes().filter(Votes::areCountedByWatchers).isPresent();
         this.accusations = new Accusations(haveAgreed ? 1 : needed, watchers);
@@ -138,7 +144,12 @@ public class AccusationCollector extends Actor implements StatusListener {
             watchedBy(partition).forEach(other -> strike(other, partition));
             if (change.to() == PartitionStatus.SUSPECTED
                     && change.reason() != StatusReason.HEARTBEAT_MISS) {
-                doubt(partition);
+                if (change.reason() == StatusReason.SAID_GOODBYE
+                        && healing == Healing.BY_HEARTBEAT) {
+                    tellGone(partition);
+                } else {
+                    doubt(partition);
+                }
             }
             return;
         }
@@ -161,6 +172,16 @@ public class AccusationCollector extends Actor implements StatusListener {
         for (var watcher : accusations.watchersOf(partition)) {
             if (!unheard[watcher.rank()]) {
                 send(watcher, new Message.Doubt(partition, watcher));
+            }
+        }
+    }
+
+    /// Watchers accuse a partition that has stopped until they hear it again. If they were asked
+    /// instead, they would vouch for it with a heartbeat from before it stopped.
+    private void tellGone(PartitionId partition) {
+        for (var watcher : accusations.watchersOf(partition)) {
+            if (!unheard[watcher.rank()]) {
+                send(watcher, new Message.Closed(partition, 0));
             }
         }
     }

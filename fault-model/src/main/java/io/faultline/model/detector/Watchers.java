@@ -55,7 +55,7 @@ final class Watchers implements HeartbeatListeners {
         } else {
             var hearing =
                     new AccusationCollector(
-                            coordinator.host(), coordinator, settings.watch(), watchers);
+                            coordinator.host(), coordinator, healing, settings.watch(), watchers);
             jury = Optional.of(hearing);
             peers = new ArrayList<>();
             for (int rank = 0; rank < total; rank++) {

@@ -4,6 +4,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.leadership.Fixed;
 
 import java.util.List;
 
@@ -27,7 +28,9 @@ non-sealed interface Blackout extends Fault {
     }
 
     private List<Node> dark(World world) {
+        boolean sparesCoordinator = Fixed.followsMajority(world.protocol().leadership());
         return world.nodes().stream()
+                .filter(node -> !sparesCoordinator || node != world.coordinator().host())
                 .filter(node -> places().contains(node.location().in(domain())))
                 .toList();
     }

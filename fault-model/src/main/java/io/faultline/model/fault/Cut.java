@@ -4,6 +4,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.leadership.Fixed;
 import io.faultline.model.network.Host;
 import io.faultline.model.network.MessageType;
 import io.faultline.model.network.Network;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /// A cut through the network that a fault makes.
 ///
@@ -31,7 +33,32 @@ record Cut(int[] sides, Passage passage) implements Network.Split {
 
     /// The cut that puts every node on a side.
     static Cut of(World world, ToIntFunction<Node> side, Passage passage) {
-        return new Cut(world.nodes().stream().mapToInt(side).toArray(), passage);
+        var cut = new Cut(world.nodes().stream().mapToInt(side).toArray(), passage);
+        return Fixed.followsMajority(world.protocol().leadership())
+                ? cut.withCoordinatorInMajority(world)
+                : cut;
+    }
+
+    /// Moves a coordinator that reaches no majority of the members to a side that does, if any.
+    private Cut withCoordinatorInMajority(World world) {
+        var coordinator = world.coordinator().host();
+        var moved = sides.clone();
+        Stream.concat(Stream.of(coordinator), world.members().stream())
+                .mapToInt(this::side)
+                .distinct()
+                .filter(side -> hasMajority(side, world.members()))
+                .findFirst()
+                .ifPresent(side -> moved[coordinator.index()] = side);
+        return new Cut(moved, passage);
+    }
+
+    private boolean hasMajority(int side, List<Node> members) {
+        long reached =
+                members.stream()
+                        .mapToInt(this::side)
+                        .filter(it -> it == side || passes(side, it) && passes(it, side))
+                        .count();
+        return reached > members.size() / 2;
     }
 
     /// The cut between domains. Those that are not named form one more together; if none is named,

@@ -6,11 +6,14 @@ import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Nodes go down and come up again and again, each at times of its own: a supervisor that restarts
-/// what cannot stay up, a cable that is loose. The first thing that happens is that they go down.
-/// At the end of the fault, if it has one, they stay up.
+/// what cannot stay up, a cable that is loose. The first node goes down at once, and each other one
+/// at a random time within its first cycle, unless the topology has nodes in step. At the end of
+/// the fault, if it has one, they stay up.
 ///
 /// A budget is asked whenever a node would go down; it stays up for that time if the answer is no.
 @Definition(
@@ -44,10 +47,24 @@ public record Flapping(
     }
 
     @Override
+    public Runnable inject(World world, Effect effect) {
+        var ends = new ArrayList<Runnable>();
+        for (var node : effect.struck(chosen(world, effect))) {
+            boolean startsNow = ends.isEmpty() || world.topology().inStep();
+            ends.add(flap(node, world, effect, startsNow ? Flap::goDown : Flap::goDownLater));
+        }
+        return () -> ends.forEach(Runnable::run);
+    }
+
+    @Override
     public Runnable strike(Node node, World world, Effect effect) {
+        return flap(node, world, effect, Flap::goDown);
+    }
+
+    private Runnable flap(Node node, World world, Effect effect, Consumer<Flap> start) {
         var timers = new FaultTimers();
         var flap = new Flap(node, world, timers, effect);
-        flap.goDown();
+        start.accept(flap);
         return () -> {
             timers.end();
             flap.undo.run();
@@ -79,6 +96,12 @@ public record Flapping(
                 undo = takeDown();
             }
             timers.undoAfter(nanos(down, "down"), this::comeUp);
+        }
+
+        void goDownLater() {
+            double cycle = (double) nanos(down, "down") + nanos(up, "up");
+            double fraction = effect.random("start/" + node).nextUniform();
+            timers.after((long) (fraction * cycle), this::goDown);
         }
 
         private void comeUp() {

@@ -1,9 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.model.Protocol;
 import io.faultline.scenario.format.Durations;
-import io.faultline.scenario.preset.Preset;
-import io.faultline.scenario.preset.Presets;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -14,11 +11,8 @@ import java.util.Optional;
 /// @param like the preset with its time-outs; its own if there is none
 record FirstScenario(String name, Optional<String> like, int shards, int machines, int zones) {
 
-    /// How long it takes at most until a failure is noticed by the time-outs of the file.
-    private static final Duration NOTICED = Duration.ofSeconds(6);
-
-    /// Where chance sets no limit, or it is not said how long it takes.
-    private static final Duration UNKNOWN = Duration.ofMinutes(1);
+    /// How long a machine or a zone is down: many times what the detector of the file needs.
+    private static final Duration DOWN = Duration.ofMinutes(1);
 
     FirstScenario {
         if (shards < 1 || machines < 1 || zones < 1) {
@@ -43,14 +37,21 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
 
     /// @param command that writes it
     String text(String command) {
-        var preset = like.map(Presets::named);
-        var noticed = preset.map(it -> it.noticed().orElse(UNKNOWN)).orElse(NOTICED);
-        var down = Duration.ofSeconds(Math.max(60, 3 * noticed.toSeconds()));
+        var header =
+                """
+                # Written by: %s
+                # What a name here means: ./faultline help topology.nodes
+                apiVersion: faultline/v2
+                name: %s
+                """
+                        .formatted(command, name);
+        return header
+                + like.map(preset -> new PresetScenario(this, preset, Deployment.of(preset)).text())
+                        .orElseGet(this::withoutPreset);
+    }
+
+    private String withoutPreset() {
         return """
-        # Written by: %s
-        # What a name here means: ./faultline help topology.nodes
-        apiVersion: faultline/v2
-        name: %s
         about: machines stand still for a moment, and one crashes%s
         topology:
           partitions: %s # shards: what fails and recovers as a whole
@@ -75,31 +76,16 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
           "unnecessary.failures{fault:pause}": ["=0"]
         """
                 .formatted(
-                        command,
-                        name,
                         zones > 1 ? "; then a zone is lost" : "",
                         shards,
                         machines,
                         zones,
-                        preset.map(this::protocol).orElseGet(FirstScenario::timeouts),
-                        Durations.print(down.multipliedBy(zones > 1 ? 5 : 3)),
-                        Durations.print(down.multipliedBy(2)),
-                        Durations.print(down.dividedBy(2)),
-                        Durations.print(down),
-                        zones > 1 ? zone(down) : "");
-    }
-
-    private String protocol(Preset preset) {
-        return "  preset: %1$s # its time-outs: ./faultline scenario presets %1$s\n"
-                        .formatted(like.orElseThrow())
-                + (isDetecting(preset.protocol())
-                        ? ""
-                        : "  detector: heartbeat-timeout # %s only says who leads\n"
-                                .formatted(like.orElseThrow()));
-    }
-
-    private static boolean isDetecting(Protocol protocol) {
-        return protocol.detector().isPresent();
+                        timeouts(),
+                        Durations.print(DOWN.multipliedBy(zones > 1 ? 5 : 3)),
+                        Durations.print(DOWN.multipliedBy(2)),
+                        Durations.print(DOWN.dividedBy(2)),
+                        Durations.print(DOWN),
+                        zones > 1 ? zone() : "");
     }
 
     private static String timeouts() {
@@ -112,12 +98,12 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
         """;
     }
 
-    private static String zone(Duration down) {
+    private static String zone() {
         return """
           - at: %s
             for: %s
             zone-outage: { zones: [z1] }
         """
-                .formatted(Durations.print(down.multipliedBy(3)), Durations.print(down));
+                .formatted(Durations.print(DOWN.multipliedBy(3)), Durations.print(DOWN));
     }
 }

@@ -59,7 +59,9 @@ final class InitCommand implements Callable<Integer> {
             names = "--shards",
             paramLabel = "N",
             description =
-                    "How many shards there are, or members that store the same; 30 if left out.")
+                    "How many shards there are, or members that store the same; if left out, 30, or"
+                            + " one for each of 3 machines for etcd, mongodb, patroni and"
+                            + " redis-sentinel.")
     private Integer shards;
 
     @Option(
@@ -147,7 +149,7 @@ final class InitCommand implements Callable<Integer> {
             like = like.equals("none") ? null : like;
         }
         checkPreset();
-        shards = shards == null ? number(terminal, "How many shards?", SHARDS) : shards;
+        shards = shards == null ? number(terminal, "How many shards?", usualShards()) : shards;
         machines =
                 machines == null
                         ? number(terminal, "On how many machines?", Math.min(shards, MACHINES))
@@ -178,7 +180,7 @@ final class InitCommand implements Callable<Integer> {
         checkPreset();
         var taken = new ArrayList<String>();
         if (shards == null) {
-            shards = SHARDS;
+            shards = usualShards();
             taken.add("--shards " + shards);
         }
         if (machines == null) {
@@ -196,6 +198,15 @@ final class InitCommand implements Callable<Integer> {
                             "faultline: there is no terminal to ask on, so this is taken: "
                                     + String.join(" ", taken));
         }
+    }
+
+    /// A system whose members all store the same data has one shard on each machine.
+    private int usualShards() {
+        return Optional.ofNullable(like)
+                .flatMap(preset -> Deployment.of(preset).members())
+                .map(usual ->
+                        machines == null ? Math.max(usual, zones == null ? 1 : zones) : machines)
+                .orElse(SHARDS);
     }
 
     private void checkPreset() {

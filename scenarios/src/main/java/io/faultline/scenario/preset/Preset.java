@@ -2,6 +2,7 @@ package io.faultline.scenario.preset;
 
 import io.faultline.model.Protocol;
 import io.faultline.model.Setting;
+import io.faultline.model.member.MemberSettings;
 
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,11 @@ public record Preset(
                         "the settings of the system from which those of the model follow, as they"
                                 + " are called in its own files")
                 Map<String, Parameter> parameters,
-        @Setting("the settings") Protocol protocol) {
+        @Setting("the settings") Protocol protocol,
+        @Setting(
+                        "what members do about clients, in a scenario with a workload; if left out,"
+                                + " what protocol says")
+                Optional<MemberSettings> withClients) {
 
     /// Something that the system does.
     public record Fact(

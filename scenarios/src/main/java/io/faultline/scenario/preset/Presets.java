@@ -108,9 +108,12 @@ public final class Presets {
                             var name = choice.name();
                             named(name).remark(name).ifPresent(inputs.remarks());
                             cuts(name, choice.parameters()).forEach(inputs.remarks());
-                            var settings =
-                                    filled(name, choice.parameters()).get(PROTOCOL).orElseThrow();
-                            return merged(own, settings.at(choice.place().inPreset(name)));
+                            var preset =
+                                    filled(name, choice.parameters())
+                                            .at(choice.place().inPreset(name));
+                            var settings = preset.get(PROTOCOL).orElseThrow();
+                            return ImpliedSettings.add(
+                                    (Mapping) merged(own, settings), preset, scenario);
                         })
                         .orElse(own));
     }
@@ -192,7 +195,7 @@ public final class Presets {
     private static Mapping filled(String name, Map<String, Amount> given) {
         var preset = written(name);
         var parameters = withDefaults(name, given);
-        return preset.with(PROTOCOL, filled(preset.get(PROTOCOL).orElseThrow(), parameters));
+        return (Mapping) filled(preset, parameters);
     }
 
     /// All parameters of a preset: those that are given, and the defaults of the others.

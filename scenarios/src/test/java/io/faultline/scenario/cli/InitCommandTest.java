@@ -2,8 +2,14 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.ElectionObserved.LeaderElected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.lint.Rule;
@@ -45,6 +51,43 @@ class InitCommandTest {
     void withEachPresetAllIsWellInTheEnd(String preset) {
         assertThat(exitCode("--like", preset, "--shards", "12", "--machines", "6", "--zones", "3"))
                 .isZero();
+        assertThat(exitCode("--like", preset)).isZero();
+    }
+
+    @ParameterizedTest
+    @MethodSource("presets")
+    void eachPresetHasClientsAndPassesLint(String preset) {
+        var scenario = written("--like", preset);
+        assertThat(scenario.workload().isPresent() || scenario.protocol().replication().isPresent())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd, 0.8, 4", "mongodb, 8, 12", "patroni, 20, 30.6"})
+    void theLeaderIsKilledAndAnotherOneFollows(String preset, double least, double most) {
+        var result = Run.of(written("--like", preset), "replay", "test").result();
+        assertThat(result.verdict().exitCode()).isZero();
+        long killed = first(result.trace(), NodeCrashed.class, 0);
+        assertThat((first(result.trace(), LeaderElected.class, killed) - killed) / 1e9)
+                .isBetween(least, most);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kubernetes", "ceph", "hdfs"})
+    void theCrashLastsUntilASlowSystemReacts(String preset) {
+        var scenario = written("--like", preset, "--shards", "6");
+        var trace = Run.of(scenario, "replay", "test").result().trace();
+        assertThat(trace.all(StatusChanged.class))
+                .anyMatch(change -> change.to() == PartitionStatus.FAILED);
+    }
+
+    private static long first(Trace trace, Class<?> kind, long since) {
+        return trace.stream()
+                .filter(seen -> kind.isInstance(seen.what()) && seen.time().nanos() >= since)
+                .findFirst()
+                .orElseThrow()
+                .time()
+                .nanos();
     }
 
     @Test
@@ -59,13 +102,18 @@ class InitCommandTest {
     }
 
     private int exitCode(String... options) {
+        return Run.of(written(options), "replay", "test").result().verdict().exitCode();
+    }
+
+    /// The scenario that `init` writes, which must pass lint.
+    private Scenario written(String... options) {
         var file = folder.resolve("system-" + options.length + ".yaml");
         var line = new ArrayList<>(List.of("init", file.toString()));
         line.addAll(List.of(options));
         assertThat(Cli.run(line.toArray(String[]::new)).code()).isZero();
         var written = new ScenarioParser(Judge.VOCABULARY).read(Source.of(file), Map.of());
         assertThat(Rule.checkAll(written)).isEmpty();
-        return Run.of(written.scenario(), "replay", "test").result().verdict().exitCode();
+        return written.scenario();
     }
 
     /// Of two shards, one is no majority, so a crash stops the other.

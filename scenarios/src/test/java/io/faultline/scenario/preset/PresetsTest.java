@@ -114,9 +114,10 @@ class PresetsTest {
         assertThat(remarks)
                 .containsExactly(
                         "preset 'patroni' is not all that the system does; it leaves out that a"
-                                + " replica takes 1 s to 1.5 s until it accepts writes; that"
-                                + " PostgreSQL is restarted for up to 300 s if only that has"
-                                + " failed");
+                            + " replica takes 1 s to 1.5 s until it accepts writes; that PostgreSQL"
+                            + " is restarted for up to 300 s if only that has failed; that only the"
+                            + " holder of the lock accepts writes: here every member answers its"
+                            + " clients");
     }
 
     @ParameterizedTest

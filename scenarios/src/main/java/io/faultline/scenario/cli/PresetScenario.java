@@ -1,0 +1,164 @@
+package io.faultline.scenario.cli;
+
+import static io.faultline.scenario.format.Durations.print;
+
+import io.faultline.scenario.cli.Deployment.Storage;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The first scenario for a preset: its usual [Deployment] with clients, short pauses, a crash and,
+/// if there are several zones, the loss of one.
+record PresetScenario(FirstScenario size, String preset, Deployment deployment) {
+
+    /// Pauses have the start of the run to themselves, so that none coincides with an outage.
+    private static final Duration PAUSES = Duration.ofMinutes(2);
+
+    private static final Duration FIRST_OUTAGE = PAUSES.plusSeconds(30);
+
+    /// The file from `about` on.
+    String text() {
+        var lines = new ArrayList<String>();
+        lines.add("about: " + deployment.question());
+        lines.addAll(topology());
+        lines.addAll(protocol());
+        if (deployment.storage() != Storage.QUORUMS) {
+            lines.add(
+                    "workload: { rate: %s/s, service: 2ms, clients: { timeout: 2s } } # for each shard"
+                            .formatted(Math.max(1, 30 / size.shards())));
+        }
+        lines.addAll(faults());
+        lines.addAll(expectations());
+        lines.add("observe: { messages: false }");
+        return String.join("\n", lines) + "\n";
+    }
+
+    private boolean killsLeader() {
+        return deployment.leaderless().isPresent();
+    }
+
+    private boolean hasZones() {
+        return size.zones() > 1;
+    }
+
+    private int replicas() {
+        return Math.min(deployment.replicas(), size.machines() - 1);
+    }
+
+    /// The settings that buckets and replication have in common, and those of the system.
+    private String copies() {
+        return (hasZones() ? ", apart: zone" : "")
+                + deployment.copies().map(more -> ", " + more).orElse("");
+    }
+
+    private List<String> topology() {
+        var lines = new ArrayList<String>();
+        lines.add("topology:");
+        lines.add("  partitions: %s # shards: %s".formatted(size.shards(), deployment.shard()));
+        lines.add("  nodes: %s # machines that the shards run on".formatted(size.machines()));
+        lines.add("  zones: " + size.zones());
+        if (hasZones() && killsLeader()) {
+            lines.add("  coordinator: z1 # the clients, and the lock store if there is one");
+        }
+        if (deployment.storage() == Storage.STANDBYS) {
+            lines.add(
+                    "  buckets: { count: %s, replicas: %s%s } # the data and its replicas"
+                            .formatted(size.shards(), replicas(), copies()));
+        }
+        lines.add("  network: { latency: 300us..1ms } # one way between two machines");
+        return lines;
+    }
+
+    private List<String> protocol() {
+        var lines = new ArrayList<String>();
+        lines.add("protocol:");
+        lines.add(
+                "  preset: %1$s # its timeouts: ./faultline scenario presets %1$s"
+                        .formatted(preset));
+        deployment.protocol().forEach(line -> lines.add("  " + line));
+        deployment
+                .promote()
+                .ifPresent(takes ->
+                        lines.add(
+                                "  recovery: { strategy: { kind: failover, promote: %s }, maxConcurrent: %s } # a replica takes over"
+                                        .formatted(takes, size.shards())));
+        if (deployment.storage() == Storage.QUORUMS) {
+            lines.add(
+                    "  replication: { factor: %s%s, timeout: 2s, writes: 5/s, reads: 5/s } # and its clients"
+                            .formatted(replicas() + 1, copies()));
+        }
+        return lines;
+    }
+
+    /// The zone comes first where the leader is killed, since only the first leader is known.
+    private List<String> faults() {
+        var down = deployment.down();
+        var outages = new ArrayList<String>();
+        outages.add(
+                killsLeader()
+                        ? "crash: { nodes: { role: coordinator } } # the current leader"
+                        : "crash: { nodes: { mode: one } } # a random machine; --seed 2 takes"
+                                + " another one");
+        if (hasZones() && killsLeader()) {
+            outages.addFirst("zone-outage: { zones: [z0] } # with the first leader");
+        } else if (hasZones()) {
+            outages.add("zone-outage: { zones: [z1] }");
+        }
+        var lines = new ArrayList<String>();
+        lines.add("phases:");
+        lines.add("  warmup: 30s");
+        lines.add(
+                "  chaos: %s # with the faults below"
+                        .formatted(
+                                print(
+                                        down.multipliedBy(2L * outages.size() - 1)
+                                                .plus(FIRST_OUTAGE))));
+        lines.add(
+                "  quiet: %s # without them: it should recover"
+                        .formatted(print(down.multipliedBy(2))));
+        lines.add("faults:");
+        lines.add(
+                "  - every: 20s # a garbage collection, a slow disk: set it to your longest pause");
+        lines.add("    for: " + print(deployment.pause()));
+        lines.add("    within: 0s.." + print(PAUSES));
+        lines.add("    pause: { nodes: { mode: one } }");
+        for (int i = 0; i < outages.size(); i++) {
+            lines.add("  - at: " + print(down.multipliedBy(2L * i).plus(FIRST_OUTAGE)));
+            lines.add("    for: " + print(down));
+            lines.add("    " + outages.get(i));
+        }
+        return lines;
+    }
+
+    private List<String> expectations() {
+        var lines = new ArrayList<String>();
+        lines.add("expect:");
+        lines.add(
+                "  slo: %s # the longest outage that you accept; the default timeouts allow this one"
+                        .formatted(print(deployment.slo())));
+        lines.add("  eventually: [{ all-healthy: { within: auto } }]");
+        deployment.tolerates().ifPresent(what -> lines.add("  tolerates: " + what));
+        if (hasZones() && deployment.storage() != Storage.STANDBYS) {
+            lines.add(
+                    "  tolerates: [live-owners] # work may go to a machine whose loss is not yet"
+                            + " known");
+        }
+        lines.add("thresholds:");
+        deployment
+                .leaderless()
+                .ifPresent(longest ->
+                        lines.add(
+                                "  \"leaderless.duration{during:chaos}\": [\"max<%s\"] # the time without a leader"
+                                        .formatted(print(longest))));
+        if (deployment.storage() == Storage.STANDBYS) {
+            lines.add(
+                    "  orphaned.time: [\"max<%s\"] # until a replica serves"
+                            .formatted(print(deployment.slo())));
+        }
+        lines.add(
+                "  \"unnecessary.failures{fault:pause}\": [\"=0\"] # no pause is mistaken for a"
+                        + " crash");
+        return lines;
+    }
+}

@@ -1,0 +1,66 @@
+package io.faultline.scenario.preset;
+
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Settings of a preset that apply only if the scenario has clients or a failover.
+final class ImpliedSettings {
+    private static final String KIND = "kind";
+    private static final String LEADERSHIP = "leadership";
+    private static final String RECOVERY = "recovery";
+    private static final String STRATEGY = "strategy";
+
+    private ImpliedSettings() {}
+
+    /// @param protocol the scenario's protocol, merged with that of the preset
+    static Mapping add(Mapping protocol, Mapping preset, Mapping scenario) {
+        var served =
+                scenario.get("workload").isPresent() ? withClients(protocol, preset) : protocol;
+        return withoutCooldown(served, preset);
+    }
+
+    /// A scenario with its own `members`, or with another kind of leadership, is left unmodified.
+    private static Mapping withClients(Mapping protocol, Mapping preset) {
+        var usual = below(preset, "protocol").flatMap(it -> kind(it, LEADERSHIP));
+        return preset.get("withClients")
+                .filter(_ -> usual.equals(kind(protocol, LEADERSHIP)))
+                .map(members -> protocol.completed("members", members))
+                .orElse(protocol);
+    }
+
+    /// None of the systems delays a failover because an earlier one succeeded.
+    private static Mapping withoutCooldown(Mapping protocol, Mapping preset) {
+        return below(protocol, RECOVERY)
+                .filter(recovery -> kind(recovery, STRATEGY).equals(Optional.of("failover")))
+                .map(recovery -> {
+                    var none = new Scalar(preset.place(), "0s", Yaml.Type.TEXT);
+                    var strategy = spelledOut(recovery.get(STRATEGY).orElseThrow());
+                    return protocol.with(
+                            RECOVERY,
+                            recovery.with(STRATEGY, strategy.completed("cooldown", none)));
+                })
+                .orElse(protocol);
+    }
+
+    /// `failover` is short for `{ kind: failover }`.
+    private static Mapping spelledOut(Yaml part) {
+        return part instanceof Mapping mapping
+                ? mapping
+                : new Mapping(part.place(), List.of()).completed(KIND, part);
+    }
+
+    private static Optional<String> kind(Mapping parent, String key) {
+        return parent.get(key)
+                .flatMap(part -> spelledOut(part).get(KIND))
+                .filter(Scalar.class::isInstance)
+                .map(kind -> ((Scalar) kind).text());
+    }
+
+    private static Optional<Mapping> below(Mapping parent, String key) {
+        return parent.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
+    }
+}
