@@ -39,7 +39,7 @@ incidents:
     settings: { workload.clients.timeout: 5s }
     advice:
       command: lint
-      says: "workers: { queue: 25 }"
+      says: "set workload.workers.queue to 25"
       settings: { workload.workers.queue: "25" }
   github-2018:
     title: "GitHub, 2018: a site is cut off for 43 seconds, and databases fail over across the country"
@@ -112,8 +112,8 @@ incidents:
     settings: { protocol.detector.silence.suspect: 300s, protocol.detector.silence.failure: 300s }
     advice:
       command: lint
-      says: "suspect: 5100ms or more"
-      settings: { protocol.detector.silence.suspect: 5100ms, protocol.detector.silence.failure: 5100ms }
+      says: "set hazelcast.max.no.heartbeat.seconds to 11"
+      settings: { hazelcast.max.no.heartbeat.seconds: 11s }
   cassandra-one:
     title: "Cassandra, 2017: what was just written cannot be read"
     system: Apache Cassandra, which stores the data of crest by Metaswitch
@@ -344,7 +344,7 @@ incidents:
     settings: { protocol.detector.timeout: 30s }
     advice:
       command: lint
-      says: "failure: more than 10s"
+      says: "set protocol.detector.timeout to 12s"
       settings: { protocol.detector.timeout: 12s }
   rabbitmq-one-link:
     title: "RabbitMQ, 2018: one link is cut, and most nodes pause"

@@ -130,6 +130,11 @@ public record Programs(
                                         phases.end()));
     }
 
+    /// When a program starts, counted from the end of the warm-up; empty if before the warm-up.
+    public Optional<Duration> starts(String name) {
+        return whole(name).starts();
+    }
+
     /// Why libraries are not there, if any is not.
     Optional<String> missing() {
         try {

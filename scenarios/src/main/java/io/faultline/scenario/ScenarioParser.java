@@ -4,7 +4,6 @@ import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Inputs;
 import io.faultline.scenario.format.Matrix;
-import io.faultline.scenario.format.Overrides;
 import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Places;
 import io.faultline.scenario.format.Problems;
@@ -13,6 +12,7 @@ import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.preset.PresetOverrides;
 import io.faultline.scenario.preset.Presets;
 
 import java.lang.reflect.RecordComponent;
@@ -37,6 +37,9 @@ public final class ScenarioParser {
             Arrays.stream(Scenario.class.getRecordComponents())
                     .map(RecordComponent::getName)
                     .toList();
+
+    /// Applies settings from the command line.
+    public static final PresetOverrides OVERRIDES = new PresetOverrides(PARAMS, KEYS);
 
     private final Vocabulary vocabulary;
     private final Consumer<String> remarks;
@@ -98,9 +101,13 @@ public final class ScenarioParser {
                     "a scenario is a mapping, but this is " + read.get().noun());
             throw ScenarioException.invalid(problems);
         }
-        var changed = Overrides.apply(mapping, sets, PARAMS, KEYS, problems);
+        return read(OVERRIDES.apply(mapping, sets, problems), source.folder(), problems);
+    }
+
+    /// Reads a tree that already has the command line's settings.
+    Written read(Mapping changed, Optional<Path> folder, Problems problems) {
         var filled = Parameters.fill(changed, PARAMS, KEYS, problems);
-        var inputs = new Inputs(source.folder(), problems, remarks);
+        var inputs = new Inputs(folder, problems, remarks);
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.fill(filled, inputs);
@@ -117,7 +124,9 @@ public final class ScenarioParser {
                 scenario.orElseThrow(),
                 Places.of(whole),
                 binder.implied(),
-                Presets.given(filled, source.folder()));
+                Presets.given(filled, folder),
+                changed,
+                folder);
     }
 
     /// The version of the format that a file is of; the newest if it says none that there is.

@@ -119,6 +119,21 @@ public record CheckpointSettings(
                 .orElse(USUAL);
     }
 
+    /// How long after its start an unfinished checkpoint is aborted; empty if it never is.
+    public Optional<Duration> deadline() {
+        return timeoutWaits
+                ? timeout.filter(_ -> !blocking)
+                        .map(it ->
+                                period().multipliedBy(
+                                                Math.ceilDiv(it.toNanos(), period().toNanos())))
+                : timeout;
+    }
+
+    /// How long it takes to write a full checkpoint to an idle disk.
+    public Duration writing() {
+        return writing(duration, state, disk, compression);
+    }
+
     private static Duration writing(
             Duration duration,
             Bytes state,

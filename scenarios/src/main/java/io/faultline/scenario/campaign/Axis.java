@@ -144,27 +144,31 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     /// @param written the scenario as it is written
     /// @throws IllegalArgumentException if there is no time
     public static List<Axis> around(Scenario scenario, Source written, String path) {
-        var settings = settings(scenario);
-        var references = PlanText.settings(written.text());
-        var axes =
-                settings.sequencedKeySet().stream()
-                        .filter(name -> name.equals(path) || name.startsWith(path + "."))
-                        .flatMap(name -> parameters(name, references, scenario))
-                        .distinct()
-                        .filter(name -> isTime(settings.get(name)))
-                        .map(name ->
-                                new Axis(
-                                        name,
-                                        Stream.of(0.5, 1.0, 2.0)
-                                                .map(factor -> scaled(settings.get(name), factor))
-                                                .toList(),
-                                        Optional.empty()))
-                        .toList();
+        var axes = times(scenario, written, path);
         if (axes.isEmpty()) {
             throw new IllegalArgumentException(
                     "there is no time in '%s' to vary around what it is".formatted(path));
         }
         return axes;
+    }
+
+    /// As [#around], but possibly none.
+    static List<Axis> times(Scenario scenario, Source written, String path) {
+        var settings = settings(scenario);
+        var references = PlanText.settings(written.text());
+        return settings.sequencedKeySet().stream()
+                .filter(name -> name.equals(path) || name.startsWith(path + "."))
+                .flatMap(name -> parameters(name, references, scenario))
+                .distinct()
+                .filter(name -> isTime(settings.get(name)))
+                .map(name ->
+                        new Axis(
+                                name,
+                                Stream.of(0.5, 1.0, 2.0)
+                                        .map(factor -> scaled(settings.get(name), factor))
+                                        .toList(),
+                                Optional.empty()))
+                .toList();
     }
 
     /// The parameters that a setting refers to, or else itself.

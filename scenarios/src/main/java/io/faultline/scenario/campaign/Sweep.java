@@ -4,11 +4,11 @@ import io.faultline.report.JsonObject;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Written;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.format.Problem;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,13 +103,18 @@ public final class Sweep implements Planner {
         /// The same with one more cell before all others: the scenario as it is. A cell in which
         /// nothing is other than there is left out.
         ///
-        /// @param paths what the others vary
+        /// @param axes what the others vary
         /// @param replay the command that repeats a run of it, but for its seed
-        public Plan after(Scenario scenario, Collection<String> paths, String replay) {
+        public Plan after(Written written, List<Axis> axes, String replay) {
+            var scenario = written.scenario();
             var text = ScenarioWriter.write(scenario);
             var settings = Axis.settings(scenario);
             var values = new LinkedHashMap<String, String>();
-            paths.forEach(path -> values.put(path, settings.getOrDefault(path, "as it is")));
+            settings.putAll(new SystemAxes(written).today(axes));
+            for (var axis : axes) {
+                var whole = written.places().value(axis.path()).orElse("default");
+                values.put(axis.path(), settings.getOrDefault(axis.path(), whole));
+            }
             var all = new ArrayList<Cell>();
             all.add(new Cell(0, values, text, replay, ""));
             for (var cell : cells) {

@@ -4,11 +4,14 @@ import io.faultline.report.Quantity;
 import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.Written;
 import io.faultline.scenario.campaign.Axis;
 import io.faultline.scenario.campaign.Constraints;
 import io.faultline.scenario.campaign.Sampler;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Sweep;
+import io.faultline.scenario.campaign.SystemAxes;
+import io.faultline.scenario.preset.PresetOverrides;
 
 import picocli.CommandLine.Option;
 
@@ -114,10 +117,18 @@ final class CellOptions {
     /// The settings that are varied, and their values.
     ///
     /// @param vary as on the command line
-    List<Axis> axes(ScenarioSource source, Scenario scenario, List<String> vary) {
+    List<Axis> axes(ScenarioSource source, List<String> vary) {
+        var written = source.written();
         return Misuse.ifInvalid(() -> {
-            var axes = vary.stream().flatMap(text -> axes(source, scenario, text)).toList();
-            long paths = axes.stream().map(Axis::path).distinct().count();
+            var axes = vary.stream().flatMap(text -> axes(source, written, text)).toList();
+            long paths =
+                    axes.stream()
+                            .map(axis ->
+                                    written.systemSetting(axis.path())
+                                            .map(name -> PresetOverrides.AT + "." + name)
+                                            .orElse(axis.path()))
+                            .distinct()
+                            .count();
             if (paths < axes.size()) {
                 throw new IllegalArgumentException("each setting is varied once");
             }
@@ -126,13 +137,13 @@ final class CellOptions {
         });
     }
 
-    private static Stream<Axis> axes(ScenarioSource source, Scenario scenario, String text) {
+    private static Stream<Axis> axes(ScenarioSource source, Written written, String text) {
         return text.endsWith(AROUND)
-                ? Axis.around(
-                        scenario,
-                        source.source(),
-                        text.substring(0, text.length() - AROUND.length()))
-                        .stream()
+                ? new SystemAxes(written)
+                                .around(
+                                        source.source(),
+                                        text.substring(0, text.length() - AROUND.length()))
+                                .stream()
                 : Stream.of(Axis.parse(text));
     }
 

@@ -4,6 +4,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.Written;
 import io.faultline.scenario.campaign.Axis;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.CampaignFolder;
@@ -84,15 +85,24 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// The settings that are varied, and their values.
-    final List<Axis> axes(Scenario scenario, List<String> vary) {
-        return cells.axes(source, scenario, vary);
+    final List<Axis> axes(List<String> vary) {
+        return cells.axes(source, vary);
+    }
+
+    /// The scenario with some values changed, and where its settings are written.
+    final Written with(Map<String, String> values) {
+        return source.written(source.source(), values);
+    }
+
+    final void remark(String text) {
+        spec.commandLine().getErr().println("faultline: " + text);
     }
 
     /// The cells and their seeds; nothing if none can be run, which is said.
     final Optional<Sweep.Plan> cells(Scenario scenario, List<Axis> axes, int repeat) {
         var plan = cells.plan(source, scenario, axes, repeat);
         if (plan.size() == 0) {
-            spec.commandLine().getErr().println("faultline: " + CellOptions.reasons(plan));
+            remark(CellOptions.reasons(plan));
             return Optional.empty();
         }
         return Optional.of(plan);

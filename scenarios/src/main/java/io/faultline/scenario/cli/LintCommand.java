@@ -4,6 +4,7 @@ import io.faultline.report.JsonObject;
 import io.faultline.report.Quantity;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.lint.Contradiction.Setting;
+import io.faultline.scenario.lint.Remedy;
 import io.faultline.scenario.lint.Rule;
 
 import picocli.CommandLine.Command;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.concurrent.Callable;
 
 /// `faultline lint`: settings of a scenario that contradict each other.
@@ -95,7 +97,17 @@ final class LintCommand implements Callable<Integer> {
                 .with("consequence", found.consequence())
                 .with("inequality", found.inequality())
                 .with("remedy", found.remedy())
+                .with("remedies", found.remedies().stream().map(LintCommand::json))
                 .with("settings", found.settings().stream().map(LintCommand::json));
+    }
+
+    private static JsonObject json(Remedy remedy) {
+        var set = new JsonObject();
+        var removed = new ArrayList<String>();
+        remedy.values()
+                .forEach((path, value) ->
+                        value.ifPresentOrElse(it -> set.with(path, it), () -> removed.add(path)));
+        return new JsonObject().with("set", set).with("remove", removed.stream());
     }
 
     private static JsonObject json(Setting setting) {

@@ -33,7 +33,8 @@ final class SweepCommand extends CellsCommand {
             required = true,
             paramLabel = "PATH=VALUES",
             description = {
-                "A setting or parameter and its values; may be repeated.",
+                "A setting or parameter and its values; may be repeated. With a preset, the"
+                        + " system's own setting names work too.",
                 "PATH=around stands for half of what it is now, the same and double; for each time"
                         + " in it, if PATH is a group such as protocol.detector.",
                 "For example: --vary suspect=1s..5s:5 --vary topology.partitions=4,8,16"
@@ -59,7 +60,7 @@ final class SweepCommand extends CellsCommand {
     @Override
     public Integer call() throws IOException {
         var scenario = scenario();
-        var cells = cells(scenario, axes(scenario, vary), repeat);
+        var cells = cells(scenario, axes(vary), repeat);
         if (cells.isEmpty()) {
             return Exit.INVALID_SCENARIO;
         }

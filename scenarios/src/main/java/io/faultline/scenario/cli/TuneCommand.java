@@ -3,11 +3,12 @@ package io.faultline.scenario.cli;
 import io.faultline.report.Quantity;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.campaign.Axis;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.SystemAxes;
+import io.faultline.scenario.lint.Rule;
 import io.faultline.scenario.tune.Cost;
 import io.faultline.scenario.tune.Goal;
 import io.faultline.scenario.tune.Tuning;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// `faultline tune`: the settings that reach a goal at the least cost.
@@ -64,9 +66,10 @@ final class TuneCommand extends CellsCommand {
             names = "--vary",
             paramLabel = "PATH=VALUES",
             description = {
-                "A setting or parameter and its values; may be repeated.",
+                "A setting or parameter and its values; may be repeated. With a preset, the"
+                        + " system's own setting names work too.",
                 "If left out, protocol.detector=around: each time of the detector at half of what"
-                        + " it is now, the same and double.",
+                        + " it is now, the same and double; with a preset, the system's settings.",
                 "For example: --vary suspect=1s..5s:5 --vary protocol.barrier=around"
             })
     private List<String> vary = new ArrayList<>();
@@ -115,18 +118,19 @@ final class TuneCommand extends CellsCommand {
                     return all;
                 });
         var reached = Misuse.ifInvalid(() -> goals.stream().map(Goal::parse).toList());
-        var axes = axes(scenario, vary.isEmpty() ? List.of("protocol.detector=around") : vary);
+        var today = with(Map.of());
+        var system = new SystemAxes(today);
+        var axes =
+                system.restated(
+                        axes(vary.isEmpty() ? List.of(system.defaultPath() + "=around") : vary),
+                        this::remark);
         var cells = cells(scenario, axes, repeat);
         if (cells.isEmpty()) {
             return Exit.INVALID_SCENARIO;
         }
         var plan =
                 new Tuning.Plan(
-                        cells.get()
-                                .after(
-                                        scenario,
-                                        axes.stream().map(Axis::path).toList(),
-                                        "./faultline run " + arguments()),
+                        cells.get().after(today, axes, "./faultline run " + arguments()),
                         reached,
                         costs,
                         Misuse.ifInvalid(() -> Seeds.from(scenario.seed() + repeat, confirm)),
@@ -143,7 +147,12 @@ final class TuneCommand extends CellsCommand {
     }
 
     private Work tune(Tuning.Plan plan, RunLog log) {
-        var tuning = new Tuning(plan);
+        var tuning =
+                new Tuning(
+                        plan,
+                        cell ->
+                                Rule.violations(
+                                        with(cell.number() == 0 ? Map.of() : cell.values())));
         var written = text();
         return new Work(
                 tuning,

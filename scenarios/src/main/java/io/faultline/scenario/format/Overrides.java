@@ -7,7 +7,6 @@ import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Settings from the command line, put into the tree of a file before anything is made of it, so
 /// that they meet the same errors: `--set protocol.detector.suspect=3s`, `--set faults[0].at=4s`.
@@ -31,32 +30,29 @@ public final class Overrides {
         this.problems = problems;
     }
 
-    /// Puts settings into a tree.
-    ///
-    /// @param sets values by path; a path that is nothing but the name of a parameter means that
-    ///   one
-    /// @param parameters the key of the mapping that holds the parameters
-    /// @param keys the keys of the top level
-    public static Mapping apply(
-            Mapping root,
-            Map<String, String> sets,
-            String parameters,
-            List<String> keys,
-            Problems problems) {
-        var changed = root;
-        for (var set : sets.entrySet()) {
-            var path = set.getKey().strip();
-            var place = Place.whole("--set " + path + "=" + set.getValue());
-            var value = new Overrides(place, problems).value(set.getValue());
-            changed = put(changed, path, value, place, parameters, keys, problems);
+    /// Reads the text behind the equals sign; null if it is malformed, which is reported.
+    public static Yaml value(String text, Place place, Problems problems) {
+        return new Overrides(place, problems).value(text);
+    }
+
+    /// Removes a setting whose path consists of plain keys.
+    public static Mapping remove(Mapping root, String path) {
+        var keys = path.split("\\.", 2);
+        if (keys.length == 1) {
+            return root.with(path, null);
         }
-        return changed;
+        return root.get(keys[0]).orElse(null) instanceof Mapping below
+                ? root.with(keys[0], remove(below, keys[1]))
+                : root;
     }
 
     /// Puts one value into a tree.
     ///
     /// @param value nothing is done if this is null
     /// @param place what to call the whole in complaints
+    /// @param parameters the key of the mapping that holds the parameters; a path that is the name
+    ///   of a parameter means that one
+    /// @param keys the keys of the top level
     public static Mapping put(
             Mapping root,
             String path,

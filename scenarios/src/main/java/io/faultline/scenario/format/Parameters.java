@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Values that a file names once and refers to elsewhere: `$name` or `$(name)` stands for the
@@ -35,6 +36,24 @@ public final class Parameters {
                         .toList();
         parameters.refuseUnused();
         return new Mapping(root.place(), filled);
+    }
+
+    /// The parameter that a value consists of, as in `$name` or `$(name)`.
+    public static Optional<String> reference(Yaml value) {
+        return value instanceof Scalar(_, var text, _) && text.startsWith("$")
+                ? Optional.of(text.substring(1).replaceFirst("^\\((.*)\\)$", "$1"))
+                        .filter(Parameters::isName)
+                : Optional.empty();
+    }
+
+    /// The parameters that nothing refers to.
+    public static List<String> unused(Mapping root, String key) {
+        var parameters = new Parameters(new Problems());
+        parameters.declare(root, key, List.of());
+        parameters.fill(root.with(key, null));
+        return parameters.parameters.keySet().stream()
+                .filter(name -> !parameters.used.contains(name))
+                .toList();
     }
 
     /// Makes sure that no text of a tree is taken for a reference: the inverse of [#fill], if there
@@ -202,7 +221,7 @@ public final class Parameters {
     }
 
     /// The names of the parameters of a file.
-    static List<String> names(Mapping root, String key) {
+    public static List<String> names(Mapping root, String key) {
         return root.get(key).orElse(null) instanceof Mapping(_, var entries)
                 ? entries.stream().map(Entry::name).toList()
                 : List.of();

@@ -43,6 +43,11 @@ public final class Places {
         return Optional.ofNullable(byPath.get(path)).map(Yaml::place);
     }
 
+    /// A setting as it is written.
+    public Optional<Yaml> node(String path) {
+        return Optional.ofNullable(byPath.get(path));
+    }
+
     /// What a setting is, on one line.
     public Optional<String> value(String path) {
         return Optional.ofNullable(byPath.get(path))

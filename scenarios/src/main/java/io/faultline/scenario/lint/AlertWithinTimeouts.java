@@ -37,8 +37,7 @@ public record AlertWithinTimeouts() implements Rule {
                                                 Spans.about(recovery.pauseTimeout()),
                                                 Spans.about(recovery.timeout()),
                                                 Spans.about(allowed)),
-                                "shorter time-outs, or limits: { recovery: %s }"
-                                        .formatted(Spans.atLeast(allowed)),
+                                Remedy.atLeast(LIMIT, allowed),
                                 Setting.of(written, LIMIT),
                                 Setting.of(written, "protocol.recovery.lockTimeout"),
                                 Setting.of(written, "protocol.recovery.pauseTimeout"),

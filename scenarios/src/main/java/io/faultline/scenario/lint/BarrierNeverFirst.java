@@ -62,11 +62,10 @@ public record BarrierNeverFirst() implements Rule {
                                 Spans.about(barrier.timeout().multipliedBy(suspicion.strikes())),
                                 Spans.about(detector.suspect()),
                                 Spans.about(detector.check())),
-                "leave %s out, or do without heartbeats"
-                        .formatted(
-                                written.places().of(AT + "strikes").isPresent()
-                                        ? "strikes"
-                                        : "confirm"),
+                Stream.of("strikes", "confirm", "poll")
+                        .filter(key -> written.places().of(AT + key).isPresent())
+                        .map(key -> Remedy.remove(AT + key))
+                        .reduce(Remedy.NONE, Remedy::and),
                 Setting.of(written, AT + "strikes"),
                 Setting.of(written, AT + "confirm"),
                 Setting.of(written, "protocol.barrier.timeout"),

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// A clock that is set forward makes all others silent for as long as the step, to an actor that
 /// measures silence by it. A step that is expected is shorter than the silence that makes a
 /// suspicion.
-@Definition("a step of the coordinator's clock is shorter than suspicious silence")
+@Definition(
+        "a step of the coordinator's clock plus one heartbeat is no longer than suspicious silence")
 public record ClockStepTakenForSilence() implements Rule {
 
     @Override
@@ -29,7 +30,7 @@ public record ClockStepTakenForSilence() implements Rule {
                                 .filter(i ->
                                         faults.get(i).fault() instanceof ClockSkew skew
                                                 && isCoordinators(skew)
-                                                && step(skew) > detector.suspect().toNanos())
+                                                && exceeds(written, skew, detector, "suspect"))
                                 .boxed()
                                 .flatMap(i ->
                                         check(
@@ -41,17 +42,44 @@ public record ClockStepTakenForSilence() implements Rule {
 
     private Stream<Contradiction> check(
             Written written, Heartbeats detector, ClockSkew skew, String path) {
-        boolean fails = step(skew) > detector.failure().toNanos();
+        boolean fails = exceeds(written, skew, detector, "failure");
         var key = fails ? "failure" : "suspect";
-        var limit = fails ? detector.failure() : detector.suspect();
         var step = Duration.ofNanos(step(skew));
+        var longest =
+                written.scenario().faults().stream()
+                        .map(planned ->
+                                planned.fault() instanceof ClockSkew other && isCoordinators(other)
+                                        ? Duration.ofNanos(step(other))
+                                        : Duration.ZERO)
+                        .reduce(step, Spans::max);
         return broken(
-                "when the coordinator's clock is set, all partitions are %s at once"
+                "when the coordinator's clock is set, live partitions are %s"
                         .formatted(fails ? "declared failed" : "suspected"),
-                "a step of %s > %s %s".formatted(Spans.about(step), key, Spans.about(limit)),
-                detector.bear(key, step.plus(detector.heartbeat())),
+                "a step of %s + %s %s > %s %s"
+                        .formatted(
+                                Spans.about(step),
+                                detector.name(written, "heartbeat"),
+                                Spans.about(detector.heartbeat()),
+                                detector.name(written, key),
+                                Spans.about(detector.tolerated(key))),
+                detector.tolerate(
+                        "suspect",
+                        longest.plus(Margins.gap(written.scenario(), detector.heartbeat()))),
                 detector.setting(written, key),
                 Setting.of(written, path));
+    }
+
+    /// The last heartbeat may be a whole period old when the clock is set. If heartbeats and checks
+    /// are in step, the last check before the next heartbeat sees it at its oldest.
+    private static boolean exceeds(
+            Written written, ClockSkew skew, Heartbeats detector, String key) {
+        var topology = written.scenario().topology();
+        boolean isInStep = topology.inStep() && topology.startJitter().max() == 0;
+        var age =
+                Spans.max(
+                        Duration.ZERO,
+                        detector.heartbeat().minus(isInStep ? detector.check() : Duration.ZERO));
+        return step(skew) > 0 && step(skew) > detector.tolerated(key).minus(age).toNanos();
     }
 
     private static boolean isCoordinators(ClockSkew skew) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +30,15 @@ public record GoalOutOfReach() implements Rule {
             EnumSet.of(Comparison.LESS, Comparison.AT_MOST, Comparison.EQUAL);
 
     /// The least time that something takes, and the setting that makes it so.
-    private record Floor(Duration least, String words, Setting setting) {}
+    ///
+    /// @param most a goal that can be met
+    /// @param faster how to meet a given goal instead
+    private record Floor(
+            Duration least,
+            String words,
+            Setting setting,
+            Duration most,
+            Function<Duration, Stream<Remedy>> faster) {}
 
     @Override
     public Stream<Contradiction> check(Written written) {
@@ -64,18 +73,26 @@ public record GoalOutOfReach() implements Rule {
                 : broken(
                         "%s is always missed".formatted(threshold),
                         "%s, but %s".formatted(condition.threshold(), floor.words()),
-                        remedy(floor),
+                        Stream.concat(
+                                        Stream.of(relaxed(written, metric, index, floor.most())),
+                                        floor.faster()
+                                                .apply(Duration.ofNanos((long) threshold.bound())))
+                                .toList(),
                         Setting.of(written, "thresholds." + metric + "[" + index + "]"),
                         floor.setting());
     }
 
-    private static String remedy(Floor floor) {
-        return "a shorter %s, or a goal of %s or more"
-                .formatted(
-                        floor.setting()
-                                .path()
-                                .substring(floor.setting().path().lastIndexOf('.') + 1),
-                        Spans.atLeast(floor.least()));
+    private static Remedy relaxed(Written written, String metric, int index, Duration goal) {
+        var all = "thresholds." + metric;
+        var entry = all + "[" + index + "]";
+        var path =
+                Stream.of(entry + ".threshold", entry, all + ".threshold")
+                        .filter(it -> written.places().of(it).isPresent())
+                        .findFirst()
+                        .orElse(all);
+        var condition = written.scenario().thresholds().get(metric).get(index).threshold();
+        return Remedy.set(
+                path, condition.split("[<=]", -1)[0].strip() + "<=" + Spans.atLeast(goal));
     }
 
     private static Optional<Floor> floor(Written written, String metric) {
@@ -96,15 +113,19 @@ public record GoalOutOfReach() implements Rule {
     /// The last heartbeat may have come up to a period before a crash.
     private static Floor silence(Written written, Heartbeats detector, String key, Duration limit) {
         var least = limit.minus(detector.heartbeat());
+        var delay = Margins.detection(written.scenario()).minus(detector.failure());
         return new Floor(
                 least,
-                "a crash takes at least %s %s - heartbeat %s = %s"
+                "a crash takes at least %s %s - %s %s = %s"
                         .formatted(
-                                key,
+                                detector.name(written, key),
                                 Spans.about(limit),
+                                detector.name(written, "heartbeat"),
                                 Spans.about(detector.heartbeat()),
                                 Spans.about(least)),
-                detector.setting(written, key));
+                detector.setting(written, key),
+                limit.plus(delay),
+                goal -> detector.shorten(key, goal.minus(delay)));
     }
 
     private static Floor recovery(Written written) {
@@ -113,7 +134,9 @@ public record GoalOutOfReach() implements Rule {
         return new Floor(
                 least,
                 "the phases of a recovery take at least " + Spans.about(least),
-                Setting.of(written, "protocol.recovery.phases.redistributing"));
+                Setting.of(written, "protocol.recovery.phases.redistributing"),
+                Margins.recovery(written.scenario()),
+                _ -> Stream.empty());
     }
 
     private static Duration least(RecoverySettings settings, Written written) {
@@ -184,7 +207,11 @@ public record GoalOutOfReach() implements Rule {
                         .formatted(key, key.equals("detection") ? "found" : "mended"),
                 "limits: %s %s < %s, the least that it takes"
                         .formatted(key, Spans.about(limit), Spans.about(least)),
-                "limits: { %s: %s } or more".formatted(key, Spans.atLeast(least.multipliedBy(2))),
+                Remedy.atLeast(
+                        "protocol.monitor.limits." + key,
+                        key.equals("detection")
+                                ? Margins.detection(written.scenario())
+                                : Margins.recovery(written.scenario())),
                 Setting.of(written, "protocol.monitor.limits." + key),
                 cause);
     }
@@ -208,6 +235,7 @@ public record GoalOutOfReach() implements Rule {
             Written written, Heartbeats detector, int index, Duration within) {
         var scenario = written.scenario();
         var settings = scenario.protocol().recovery();
+        var path = "expect.eventually[" + index + "].all-healthy.within";
         var takes = detector.failure().minus(detector.heartbeat()).plus(least(settings, written));
         return scenario.faults().stream()
                 .filter(planned -> planned.length().isEmpty())
@@ -225,10 +253,17 @@ public record GoalOutOfReach() implements Rule {
                                                 Spans.about(takes),
                                                 Spans.about(scenario.phases().chaos()),
                                                 Spans.about(within)),
-                                "within: %s or more".formatted(Spans.atLeast(takes)),
-                                Setting.of(
-                                        written,
-                                        "expect.eventually[" + index + "].all-healthy.within"),
+                                patient(scenario, path),
+                                Setting.of(written, path),
                                 detector.setting(written, "failure")));
+    }
+
+    /// The run must also last until the new deadline.
+    private static Remedy patient(Scenario scenario, String path) {
+        var within = Spans.roundedUp(Margins.recovery(scenario));
+        var remedy = Remedy.atLeast(path, within);
+        return scenario.phases().quiet().compareTo(within) < 0
+                ? remedy.and(Remedy.atLeast("phases.quiet", within))
+                : remedy;
     }
 }

@@ -2,9 +2,15 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Kind;
 import io.faultline.model.Protocol;
+import io.faultline.model.detector.Bertier;
 import io.faultline.model.detector.Connections;
 import io.faultline.model.detector.HeartbeatDetector;
 import io.faultline.model.detector.HeartbeatTimeout;
+import io.faultline.model.detector.MissedHeartbeats;
+import io.faultline.model.detector.NfdE;
+import io.faultline.model.detector.NfdS;
+import io.faultline.model.detector.Pace;
+import io.faultline.model.detector.PhiAccrual;
 import io.faultline.model.detector.Probe;
 import io.faultline.model.detector.Session;
 import io.faultline.model.detector.Tolerance;
@@ -13,7 +19,9 @@ import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A detector of any kind that measures silence, and how much it bears as long as signs of life
 /// come as regularly as they are sent.
@@ -85,12 +93,120 @@ record Heartbeats(HeartbeatDetector detector, String at) {
                                                 key.equals("suspect") ? suspect() : failure())));
     }
 
-    /// How to bear so much silence.
+    /// The name of a setting in messages: that of the real system, if a preset has one.
+    String name(Written written, String key) {
+        boolean isTimeout = detector instanceof Session && !key.equals("heartbeat");
+        return written.system()
+                .flatMap(system -> system.nameOf(at + "." + (isTimeout ? "timeout" : key)))
+                .filter(_ -> !isTimeout || key.equals("failure"))
+                .orElse(key);
+    }
+
+    /// The longest silence that never leads to a verdict.
     ///
     /// @param key `suspect` or `failure`
-    String bear(String key, Duration silence) {
-        return detector instanceof HeartbeatTimeout
-                ? "%s: %s or more".formatted(key, Spans.atLeast(silence))
-                : "a detector that bears %s of silence".formatted(Spans.atLeast(silence));
+    Duration tolerated(String key) {
+        boolean isFailure = key.equals("failure");
+        return switch (detector) {
+            case Probe probe -> suspect().plus(isFailure ? probe.confirm() : Duration.ZERO);
+            case Session session -> isFailure ? failure() : session.timeout();
+            default -> isFailure ? failure() : suspect();
+        };
+    }
+
+    /// The ways to make the detector tolerate a silence.
+    ///
+    /// @param key `suspect` or `failure`
+    List<Remedy> tolerate(String key, Duration silence) {
+        var more = Spans.max(silence.minus(tolerated(key)), Duration.ofMillis(1));
+        return switch (detector) {
+            case HeartbeatTimeout timeouts -> List.of(tolerate(timeouts, key, silence));
+            case Session session -> longer("timeout", session.timeout().plus(more));
+            case Probe probe -> tolerate(probe, more);
+            // Its allowance for deviations shrinks as it learns, so the pause must suffice.
+            case PhiAccrual phi ->
+                    longer("pause", Spans.max(phi.pause().plus(more), silence.minus(heartbeat())));
+            case NfdE nfd -> longer("margin", nfd.margin().plus(more));
+            case NfdS nfd -> longer("shift", nfd.shift().plus(more));
+            case MissedHeartbeats missed -> {
+                long extra = Math.ceilDiv(more.toNanos(), heartbeat().toNanos());
+                yield List.of(
+                        missed.window().stream()
+                                .map(window -> Remedy.atLeast(at + ".window", window + extra))
+                                .reduce(
+                                        Remedy.atLeast(at + ".misses", missed.misses() + extra),
+                                        Remedy::and));
+            }
+            case Bertier bertier ->
+                    key.equals("failure")
+                            ? longer("confirm", more.plusNanos(bertier.confirm()))
+                            : List.of(
+                                    Remedy.atLeast(
+                                            at + ".errors", Math.round(2 * bertier.errors() + 1)));
+            default -> List.of();
+        };
+    }
+
+    /// The ways to stop suspecting healthy partitions on a slow or lossy network.
+    ///
+    /// @param gap the longest time between two heartbeats that arrive
+    List<Remedy> tolerateNetwork(Duration gap, Duration roundTrip) {
+        if (detector instanceof Probe probe && probe.timeout().compareTo(roundTrip) < 0) {
+            var timeout = Spans.roundedUp(roundTrip);
+            var period = timeout.multipliedBy(probe.helpers() == 0 ? 1 : 2);
+            boolean overlaps =
+                    probe.pace() == Pace.AFTER_QUESTION && period.compareTo(heartbeat()) > 0;
+            return List.of(
+                    Remedy.atLeast(at + ".timeout", timeout)
+                            .and(
+                                    overlaps
+                                            ? Remedy.atLeast(at + ".heartbeat", period)
+                                            : Remedy.NONE));
+        }
+        return tolerate("suspect", Spans.max(gap, tolerated("suspect")).plus(heartbeat()));
+    }
+
+    private List<Remedy> longer(String key, Duration least) {
+        return List.of(Remedy.atLeast(at + "." + key, least));
+    }
+
+    /// Equal timeouts stay equal, and a failure stays as long after a suspicion as it was.
+    private Remedy tolerate(HeartbeatTimeout timeouts, String key, Duration silence) {
+        var between = timeouts.failure().minus(timeouts.suspect());
+        if (key.equals("failure") && !between.isZero()) {
+            return Remedy.atLeast(at + ".failure", silence);
+        }
+        var suspect = Remedy.atLeast(at + ".suspect", silence);
+        var least = Spans.roundedUp(silence);
+        return timeouts.failure().compareTo(least) >= 0
+                ? suspect
+                : suspect.and(Remedy.atLeast(at + ".failure", least.plus(between)));
+    }
+
+    private List<Remedy> tolerate(Probe probe, Duration more) {
+        boolean waits = probe.pace() == Pace.AFTER_ANSWER;
+        long round = waits ? suspect().toNanos() / probe.misses() : heartbeat().toNanos();
+        var misses =
+                Remedy.atLeast(
+                        at + ".misses", probe.misses() + Math.ceilDiv(more.toNanos(), round));
+        var timeout = probe.timeout().plusNanos(Math.ceilDiv(more.toNanos(), probe.misses()));
+        return waits ? List.of(Remedy.atLeast(at + ".timeout", timeout), misses) : List.of(misses);
+    }
+
+    /// The way to reach a verdict after a shorter silence, if the detector has a plain timeout.
+    ///
+    /// @param key `suspect` or `failure`
+    Stream<Remedy> shorten(String key, Duration silence) {
+        if (!(detector instanceof HeartbeatTimeout) || silence.compareTo(heartbeat()) <= 0) {
+            return Stream.empty();
+        }
+        var suspect =
+                suspect().compareTo(silence) > 0
+                        ? Remedy.atMost(at + ".suspect", silence)
+                        : Remedy.NONE;
+        return Stream.of(
+                key.equals("failure")
+                        ? suspect.and(Remedy.atMost(at + ".failure", silence))
+                        : suspect);
     }
 }

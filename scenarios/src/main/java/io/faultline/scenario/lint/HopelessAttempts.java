@@ -29,7 +29,9 @@ public record HopelessAttempts() implements Rule {
                 "no attempt to recover a partition ever succeeds, however often it is repeated",
                 "timeout %s < %s, the shortest that all phases can take"
                         .formatted(Spans.about(recovery.timeout()), Spans.about(shortest)),
-                "timeout: %s or more".formatted(Spans.atLeast(shortest.multipliedBy(2))),
+                Remedy.atLeast(
+                        "protocol.recovery.timeout",
+                        Margins.attempt(written.scenario()).multipliedBy(2)),
                 Setting.of(written, "protocol.recovery.timeout"),
                 Setting.of(written, "protocol.recovery.attempts"),
                 Setting.of(written, "protocol.recovery.phases.detecting"),

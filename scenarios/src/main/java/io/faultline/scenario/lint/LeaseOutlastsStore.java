@@ -18,11 +18,16 @@ public record LeaseOutlastsStore() implements Rule {
             return Stream.empty();
         }
         var valid = lease.valid().get();
+        var margin = lease.lasts().minus(lease.renew()).dividedBy(4); // for clock drift
         return broken(
                 "a leader that is cut off goes on to lead for up to %s beside its successor"
                         .formatted(Spans.about(valid.minus(lease.lasts()))),
-                "valid %s > lasts %s".formatted(Spans.about(valid), Spans.about(lease.lasts())),
-                "valid: less than %s".formatted(Spans.about(lease.lasts())),
+                "valid %s > %s %s"
+                        .formatted(
+                                Spans.about(valid),
+                                Setting.name(written, "protocol.leadership.lasts"),
+                                Spans.about(lease.lasts())),
+                Remedy.atMost("protocol.leadership.valid", lease.lasts().minus(margin)),
                 Setting.of(written, "protocol.leadership.valid"),
                 Setting.of(written, "protocol.leadership.lasts"));
     }

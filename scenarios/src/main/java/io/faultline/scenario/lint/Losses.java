@@ -135,4 +135,14 @@ final class Losses {
                             those.getLast().path());
                 });
     }
+
+    /// A larger cluster with as many partitions on each node as before.
+    static Remedy grown(Topology topology, int nodes) {
+        int each = Math.max(1, topology.partitions() / topology.nodeIds().size());
+        var partitions =
+                Remedy.set("topology.partitions", Math.max(topology.partitions(), nodes * each));
+        return topology.nodes().isPresent()
+                ? Remedy.set("topology.nodes", nodes).and(partitions)
+                : partitions;
+    }
 }

@@ -40,7 +40,7 @@ public record MajorityLostForGood() implements Rule {
                 "no member leads any more, then or later, unless an operator starts others",
                 "%s members - %s that crash = %s < %s, which are a majority"
                         .formatted(members, loss.count(), members - loss.count(), needed),
-                "%s members or more, or fewer that crash".formatted(2 * loss.count() + 1),
+                Losses.grown(written.scenario().topology(), 2 * loss.count() + 1),
                 Setting.of(written, loss.path(), loss.count() + " members"),
                 Setting.of(written, "protocol.leadership"),
                 Setting.of(

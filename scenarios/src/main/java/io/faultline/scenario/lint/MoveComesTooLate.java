@@ -25,12 +25,15 @@ public record MoveComesTooLate() implements Rule {
                     if (takes < lead) {
                         return Stream.empty();
                     }
+                    double usual = Math.min(lead, prediction.lead().quantile(0.01));
                     var longest = Spans.about(Duration.ofNanos((long) lead));
                     var shortest = Spans.about(Duration.ofNanos((long) takes));
                     return broken(
                             "every foreseen failure strikes a node that is still on its way",
                             "takes %s >= lead %s".formatted(shortest, longest),
-                            "takes: less than %s".formatted(longest),
+                            Remedy.atMost(
+                                    "protocol.prediction.takes",
+                                    Duration.ofNanos((long) (usual / 2))),
                             Setting.of(written, "protocol.prediction.takes"),
                             Setting.of(written, "protocol.prediction.lead"));
                 });

@@ -66,11 +66,13 @@ public record NeedlessElections() implements Rule {
         return broken(
                 "members stand for election though their leader is well, about %s in this run"
                         .formatted(Quantity.count(Math.round(needless), "time")),
-                "the shortest timeout %s < %s, the longest time between two heartbeats that arrive"
+                "the shortest %s %s < %s, the longest time between two heartbeats that arrive"
                         .formatted(
+                                Setting.name(written, at + "timeout"),
                                 Spans.about(Spans.least(election.timeout())),
                                 Spans.about(arrivals.longest())),
-                "timeout: %s or more".formatted(Spans.atLeast(arrivals.longest())),
+                Remedy.atLeast(
+                        at + "timeout", arrivals.longest().multipliedBy(2), election.timeout()),
                 Setting.of(written, at + "timeout"),
                 Setting.of(written, at + "heartbeat"),
                 Setting.of(written, "topology.network.latency"),

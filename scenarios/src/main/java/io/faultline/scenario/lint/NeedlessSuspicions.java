@@ -60,10 +60,12 @@ public record NeedlessSuspicions() implements Rule {
                         .formatted(
                                 detector.watch() instanceof Coordinator ? "about" : "at least",
                                 Quantity.count(Math.round(needless), "time")),
-                "suspect %s < %s, the longest time between two heartbeats that arrive"
-                        .formatted(Spans.about(detector.suspect()), Spans.about(longest)),
-                detector.bear("suspect", longest.plus(detector.check()))
-                        + ", or heartbeats more often",
+                "%s %s < %s, the longest time between two heartbeats that arrive"
+                        .formatted(
+                                detector.name(written, "suspect"),
+                                Spans.about(detector.suspect()),
+                                Spans.about(longest)),
+                detector.tolerateNetwork(longest, Margins.roundTrip(scenario)),
                 detector.setting(written, "suspect"),
                 detector.setting(written, "heartbeat"),
                 Setting.of(written, "topology.network.latency"),

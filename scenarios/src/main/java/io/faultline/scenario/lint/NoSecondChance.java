@@ -31,10 +31,13 @@ public record NoSecondChance() implements Rule {
                                             Spans.about(detector.suspect()),
                                             Spans.about(between),
                                             Spans.about(detector.heartbeat())),
-                            detector.bear(
+                            detector.tolerate(
                                     "failure",
                                     detector.suspect()
-                                            .plus(detector.heartbeat())
+                                            .plus(
+                                                    Margins.gap(
+                                                            written.scenario(),
+                                                            detector.heartbeat()))
                                             .plus(detector.check())),
                             detector.setting(written, "failure"),
                             detector.setting(written, "suspect"),

@@ -25,11 +25,9 @@ public record OperationsOutlastPause() implements Rule {
                                         .formatted(
                                                 Spans.about(recovery.pauseTimeout()),
                                                 Spans.about(Spans.mean(asked.service()))),
-                                "pauseTimeout: %s or more"
-                                        .formatted(
-                                                Spans.atLeast(
-                                                        Spans.mean(asked.service())
-                                                                .multipliedBy(10))),
+                                Remedy.atLeast(
+                                        "protocol.recovery.pauseTimeout",
+                                        Spans.mean(asked.service()).multipliedBy(10)),
                                 Setting.of(written, "protocol.recovery.pauseTimeout"),
                                 Setting.of(written, "workload.service")));
     }

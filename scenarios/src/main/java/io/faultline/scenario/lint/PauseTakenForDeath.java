@@ -1,7 +1,9 @@
 package io.faultline.scenario.lint;
 
+import io.faultline.kernel.random.Constant;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Definition;
+import io.faultline.model.cluster.OwnPause;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.fault.MemoryPressure;
@@ -13,6 +15,7 @@ import io.faultline.model.leadership.Fixed;
 import io.faultline.model.leadership.Leadership;
 import io.faultline.model.leadership.Lease;
 import io.faultline.model.leadership.LowestId;
+import io.faultline.model.leadership.Presence;
 import io.faultline.model.leadership.RingOrder;
 import io.faultline.model.leadership.ViewOrder;
 import io.faultline.scenario.During;
@@ -21,8 +24,10 @@ import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A garbage collection is no failure, so a detector has to wait for a sign of life for longer than
@@ -31,59 +36,78 @@ import java.util.stream.Stream;
 /// A pause of a node with partitions may be there to be found. One of the coordinator is not: it is
 /// itself that measures silence. Nor are those that memory pressure brings again and again.
 @Definition(
-        "a garbage collection is shorter than the silence that makes a failure, or costs a leader"
-                + " its office. Pauses of nodes with partitions count only under `memory-pressure`;"
-                + " others may be there to be found")
+        "a garbage collection plus one heartbeat is no longer than the silence that makes a"
+            + " failure, or costs a leader its office. Pauses of nodes with partitions count only"
+            + " under `memory-pressure`; others may be there to be found")
 public record PauseTakenForDeath() implements Rule {
 
-    /// Something that is given up on when there is no sign of it for so long.
-    private record Patience(String name, Setting setting, Duration span, String consequence) {}
+    private static final String LEADERSHIP = "protocol.leadership.";
+
+    /// A timeout that a pause can exceed. The last heartbeat may be a whole period old when the
+    /// pause begins.
+    ///
+    /// @param remedies how to tolerate a given silence
+    private record Patience(
+            String name,
+            Setting setting,
+            Duration span,
+            String heartbeatName,
+            Duration heartbeat,
+            String consequence,
+            Function<Duration, List<Remedy>> remedies) {}
+
+    /// A planned pause at its longest.
+    private record Stall(Duration length, Setting setting) {}
 
     @Override
     public Stream<Contradiction> check(Written written) {
         var faults = written.scenario().faults();
-        return IntStream.range(0, faults.size())
-                .boxed()
-                .flatMap(i -> check(written, faults.get(i), "faults[" + i + "]."));
-    }
-
-    private Stream<Contradiction> check(Written written, PlannedFault planned, String at) {
-        return switch (planned.fault()) {
-            case Pause(var nodes) when isCoordinator(nodes) ->
-                    length(planned).stream()
-                            .flatMap(length ->
-                                    ofCoordinator(written).stream()
-                                            .flatMap(patience ->
-                                                    compare(
-                                                            patience,
-                                                            length,
-                                                            Setting.of(
-                                                                    written,
-                                                                    at + "pause",
-                                                                    Spans.about(length)))));
-            case MemoryPressure(_, _, var pause) -> {
-                var longest = Leadership.longest(pause);
-                var setting = Setting.of(written, at + "memory-pressure.pause");
-                yield Stream.concat(ofMembers(written), ofLeaders(written))
-                        .flatMap(patience -> compare(patience, longest, setting));
+        var ofCoordinator = new ArrayList<Stall>();
+        var ofMembers = new ArrayList<Stall>();
+        for (int i = 0; i < faults.size(); i++) {
+            var at = "faults[" + i + "].";
+            switch (faults.get(i).fault()) {
+                case Pause(var nodes) when isCoordinator(nodes) ->
+                        unnoticed(written, faults.get(i))
+                                .map(it ->
+                                        new Stall(
+                                                it,
+                                                Setting.of(written, at + "pause", Spans.about(it))))
+                                .ifPresent(ofCoordinator::add);
+                case MemoryPressure(_, _, var pause) ->
+                        ofMembers.add(
+                                new Stall(
+                                        Leadership.longest(pause),
+                                        Setting.of(written, at + "memory-pressure.pause")));
+                default -> {}
             }
-            default -> Stream.empty();
-        };
+        }
+        return Stream.concat(
+                ofCoordinator(written).stream().flatMap(it -> compare(written, it, ofCoordinator)),
+                Stream.concat(ofMembers(written), ofLeaders(written))
+                        .flatMap(it -> compare(written, it, ofMembers)));
     }
 
-    private Stream<Contradiction> compare(Patience patience, Duration pause, Setting setting) {
-        return pause.compareTo(patience.span()) <= 0
-                ? Stream.empty()
-                : broken(
-                        patience.consequence(),
-                        "a pause of %s > %s %s"
-                                .formatted(
-                                        Spans.about(pause),
-                                        patience.name(),
-                                        Spans.about(patience.span())),
-                        "%s: more than %s".formatted(patience.name(), Spans.atLeast(pause)),
-                        patience.setting(),
-                        setting);
+    /// All pauses get the remedy of the longest one.
+    private Stream<Contradiction> compare(Written written, Patience patience, List<Stall> stalls) {
+        var longest = stalls.stream().map(Stall::length).reduce(Duration.ZERO, Spans::max);
+        var needed = longest.plus(Margins.gap(written.scenario(), patience.heartbeat()));
+        return stalls.stream()
+                .filter(stall ->
+                        stall.length().plus(patience.heartbeat()).compareTo(patience.span()) > 0)
+                .flatMap(stall ->
+                        broken(
+                                patience.consequence(),
+                                "a pause of %s + %s %s > %s %s"
+                                        .formatted(
+                                                Spans.about(stall.length()),
+                                                patience.heartbeatName(),
+                                                Spans.about(patience.heartbeat()),
+                                                patience.name(),
+                                                Spans.about(patience.span())),
+                                patience.remedies().apply(needed),
+                                patience.setting(),
+                                stall.setting()));
     }
 
     private static boolean isCoordinator(Selector nodes) {
@@ -91,21 +115,23 @@ public record PauseTakenForDeath() implements Rule {
                 || nodes.nodes().contains(Topology.COORDINATOR);
     }
 
-    private static Optional<Duration> length(PlannedFault planned) {
-        return planned.schedule() instanceof During(var span)
-                ? Optional.of(span.to().minus(span.from()))
-                : planned.length()
-                        .map(Distribution::mean)
-                        .map(n -> Duration.ofNanos(Math.round(n)));
+    /// The longest pause after which the coordinator trusts its own measurements (see `ownPause`).
+    private static Optional<Duration> unnoticed(Written written, PlannedFault planned) {
+        Optional<Distribution> length =
+                planned.schedule() instanceof During(var span)
+                        ? Optional.of(new Constant(span.to().minus(span.from()).toNanos()))
+                        : planned.length();
+        var noticed = written.scenario().protocol().suspicion().ownPause().map(OwnPause::longer);
+        return length.filter(it -> noticed.filter(from -> it.min() >= from.toNanos()).isEmpty())
+                .map(Leadership::longest)
+                .map(it -> noticed.filter(from -> from.compareTo(it) < 0).orElse(it));
     }
 
     private static Optional<Patience> ofCoordinator(Written written) {
         var protocol = written.scenario().protocol();
         return protocol.leadership() instanceof Fixed
                 ? detector(
-                        written,
-                        "when the coordinator goes on, it finds all silent, and declares all"
-                                + " partitions failed")
+                        written, "when the coordinator resumes, it declares live partitions failed")
                 : Optional.empty();
     }
 
@@ -118,45 +144,88 @@ public record PauseTakenForDeath() implements Rule {
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .map(detector ->
                         new Patience(
-                                "failure",
+                                detector.name(written, "failure"),
                                 detector.setting(written, "failure"),
-                                detector.failure(),
-                                consequence));
+                                detector.tolerated("failure"),
+                                detector.name(written, "heartbeat"),
+                                detector.heartbeat(),
+                                consequence,
+                                silence -> detector.tolerate("failure", silence)));
     }
 
     private static Stream<Patience> ofLeaders(Written written) {
-        var at = "protocol.leadership.";
-        var consequence = "a leader that only collects garbage loses its office";
         return switch (written.scenario().protocol().leadership()) {
             case Fixed _, ViewOrder _ -> Stream.empty();
             case Election election ->
-                    Stream.of(
-                            new Patience(
-                                    "timeout",
-                                    Setting.of(written, at + "timeout"),
-                                    Leadership.longest(election.timeout()),
-                                    consequence));
+                    ofLeader(
+                            written,
+                            "timeout",
+                            Leadership.longest(election.timeout()),
+                            "heartbeat",
+                            election.heartbeat(),
+                            silence -> tolerate(election, silence));
             case Lease lease ->
-                    Stream.of(
-                            new Patience(
-                                    "lasts",
-                                    Setting.of(written, at + "lasts"),
-                                    lease.lasts(),
-                                    consequence));
-            case LowestId(var presence, _) ->
-                    Stream.of(
-                            new Patience(
-                                    "timeout",
-                                    Setting.of(written, at + "presence.timeout"),
-                                    presence.timeout(),
-                                    consequence));
-            case RingOrder ring ->
-                    Stream.of(
-                            new Patience(
-                                    "timeout",
-                                    Setting.of(written, at + "presence.timeout"),
-                                    ring.presence().timeout(),
-                                    consequence));
+                    ofLeader(
+                            written,
+                            "lasts",
+                            lease.lasts(),
+                            "renew",
+                            lease.renew(),
+                            silence ->
+                                    tolerate(
+                                            lease,
+                                            silence.plus(Margins.roundTrip(written.scenario()))));
+            case LowestId(var presence, _) -> ofPresence(written, presence);
+            case RingOrder(var presence, _) -> ofPresence(written, presence);
         };
+    }
+
+    private static Stream<Patience> ofPresence(Written written, Presence presence) {
+        return ofLeader(
+                written,
+                "presence.timeout",
+                presence.timeout(),
+                "presence.heartbeat",
+                presence.heartbeat(),
+                silence -> Remedy.atLeast(LEADERSHIP + "presence.timeout", silence));
+    }
+
+    private static Stream<Patience> ofLeader(
+            Written written,
+            String key,
+            Duration span,
+            String heartbeatKey,
+            Duration heartbeat,
+            Function<Duration, Remedy> remedy) {
+        return Stream.of(
+                new Patience(
+                        Setting.name(written, LEADERSHIP + key),
+                        Setting.of(written, LEADERSHIP + key),
+                        span,
+                        Setting.name(written, LEADERSHIP + heartbeatKey),
+                        heartbeat,
+                        "a leader that only collects garbage loses its office",
+                        remedy.andThen(List::of)));
+    }
+
+    /// The leader must not resign either. The first tick of a timeout may be nearly over.
+    private static Remedy tolerate(Election election, Duration silence) {
+        var least = silence.plus(election.tick().orElse(Duration.ZERO));
+        return election.resign().stream()
+                .filter(resign -> resign.compareTo(least) < 0)
+                .map(_ -> Remedy.atLeast(LEADERSHIP + "resign", least))
+                .reduce(
+                        Remedy.atLeast(LEADERSHIP + "timeout", least, election.timeout()),
+                        Remedy::and);
+    }
+
+    /// The holder's lease ends as much earlier than the store's as it did.
+    private static Remedy tolerate(Lease lease, Duration silence) {
+        var early =
+                Spans.max(Duration.ZERO, lease.lasts().minus(lease.valid().orElse(lease.lasts())));
+        return lease.valid()
+                .map(_ -> Remedy.atLeast(LEADERSHIP + "valid", silence))
+                .orElse(Remedy.NONE)
+                .and(Remedy.atLeast(LEADERSHIP + "lasts", Spans.roundedUp(silence).plus(early)));
     }
 }

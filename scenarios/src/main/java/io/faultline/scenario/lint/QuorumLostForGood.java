@@ -51,12 +51,16 @@ public record QuorumLostForGood() implements Rule {
     }
 
     private Stream<Contradiction> broken(Written written, Loss loss, int total, int needed) {
+        var topology = written.scenario().topology();
         return broken(
                 "no partition that fails is recovered, then or later, unless an operator does it",
                 "%s partitions - %s that fail together = %s < %s, which are a quorum"
                         .formatted(total, loss.count(), total - loss.count(), needed),
-                "partitions: %s or more, or fewer that fail together"
-                        .formatted(enough(written.scenario(), loss.count())),
+                Losses.grown(
+                        topology,
+                        Math.ceilDiv(
+                                enough(written.scenario(), loss.count()),
+                                Math.max(1, partitionsOnNode(topology)))),
                 Setting.of(written, "topology.partitions"),
                 Setting.of(written, "protocol.quorum"),
                 Setting.of(written, loss.path(), loss.count() + " partitions"));

@@ -54,15 +54,18 @@ public record RecoveryDelaysHeartbeats() implements Rule {
         return broken(
                 "when a partition is recovered, those that take its entities in send no heartbeats"
                         + " for so long that they are declared failed as well",
-                "ingest %s · %s entities for each of %s heirs = %s > failure %s"
+                "ingest %s · %s entities for each of %s heirs = %s > %s %s"
                         .formatted(
                                 Spans.about(transfer.ingest()),
                                 share,
                                 heirs,
                                 Spans.about(work),
+                                detector.name(written, "failure"),
                                 Spans.about(detector.failure())),
-                detector.bear("failure", work.plus(detector.heartbeat()))
-                        + ", or more heirs (recovery.spread)",
+                detector.tolerate(
+                        "failure",
+                        ingest(transfer.ingest(), share + 1)
+                                .plus(Margins.gap(written.scenario(), detector.heartbeat()))),
                 detector.setting(written, "failure"),
                 Setting.of(written, "protocol.recovery.transfer.ingest"),
                 Setting.of(written, "protocol.recovery.spread", heirs + " heirs"),
@@ -112,16 +115,16 @@ public record RecoveryDelaysHeartbeats() implements Rule {
         return broken(
                 "after a recovery clients ask again for all that was refused meanwhile, and"
                         + " heartbeats wait behind it until healthy partitions are declared failed",
-                "a pause of %s · rate %s · service %s + heartbeat %s = %s > failure %s"
+                "a pause of %s · rate %s · service %s + heartbeat %s = %s > %s %s"
                         .formatted(
                                 Spans.about(pause),
                                 Setting.of(written, "workload.rate").value(),
                                 Spans.about(Spans.mean(asked.service())),
                                 Spans.about(detector.heartbeat()),
                                 Spans.about(silence),
+                                detector.name(written, "failure"),
                                 Spans.about(detector.failure())),
-                detector.bear("failure", silence.multipliedBy(2))
-                        + ", or workers of their own for operations",
+                detector.tolerate("failure", silence.multipliedBy(2)),
                 detector.setting(written, "failure"),
                 detector.setting(written, "heartbeat"),
                 Setting.of(written, "workload.rate"),

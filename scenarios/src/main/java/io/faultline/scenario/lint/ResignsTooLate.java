@@ -38,7 +38,7 @@ public record ResignsTooLate() implements Rule {
                                         .formatted(Spans.about(resign.minus(earliest(election)))),
                                 "resign %s > %s %s, after which the others elect another leader"
                                         .formatted(Spans.about(resign), key, Spans.about(latest)),
-                                "resign: %s or less".formatted(Spans.about(earliest(election))),
+                                Remedy.atMost("protocol.leadership.resign", earliest(election)),
                                 Setting.of(written, "protocol.leadership.resign"),
                                 Setting.of(written, "protocol.leadership." + key)));
     }

@@ -5,6 +5,7 @@ import io.faultline.model.cluster.Workers;
 import io.faultline.model.workload.ClientSettings;
 import io.faultline.model.workload.Workload;
 import io.faultline.scenario.Written;
+import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -82,23 +83,28 @@ public record RetriesFeedOverload() implements Rule {
                         .formatted(Spans.about(storm.get().after())),
                 "%s = %s %% of what workers can do"
                         .formatted(storm.get().words(), Math.round(100 * storm.get().load())),
-                remedy(busy, service, clients),
+                remedies(written, workers, busy, service, clients),
                 settings.stream().map(path -> Setting.of(written, path)).toArray(Setting[]::new));
     }
 
     /// A short queue refuses requests, and a client that is refused asks again at once unless it
     /// has a backoff: without end, that is another storm.
-    private static String remedy(double busy, double service, ClientSettings clients) {
+    private static List<Remedy> remedies(
+            Written written, Workers workers, double busy, double service, ClientSettings clients) {
+        long length = Math.max(1, Math.round(clients.timeout().toNanos() / service / 2));
         var queue =
-                "workers: { queue: %s }"
-                        .formatted(Math.round(clients.timeout().toNanos() / service / 2));
-        var budget = "clients: { budget: 10% }";
+                written.places().node("workload.workers").orElse(null) instanceof Yaml.Scalar
+                        ? Remedy.set(
+                                "workload.workers",
+                                "{ count: %s, queue: %s }".formatted(workers.count(), length))
+                        : Remedy.set("workload.workers.queue", length);
+        var budget = Remedy.set("workload.clients.budget", "10%");
         if (busy >= BUSY_WITH_BUDGET) {
-            return queue;
+            return List.of(queue);
         }
         return clients.backoff().isEmpty() && clients.retries() > MANY
-                ? budget
-                : queue + ", or " + budget;
+                ? List.of(budget)
+                : List.of(queue, budget);
     }
 
     /// Whether what is in the queue is for clients that still wait, or clients stop asking.

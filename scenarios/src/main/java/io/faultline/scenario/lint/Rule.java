@@ -23,6 +23,7 @@ public sealed interface Rule
                 PauseTakenForDeath,
                 ClockStepTakenForSilence,
                 HopelessAttempts,
+                CheckpointsTimeOut,
                 TurnNeverComes,
                 TurnsCollide,
                 OperationsOutlastPause,
@@ -60,14 +61,31 @@ public sealed interface Rule
     ///
     /// @param settings the one to look at first in front
     default Stream<Contradiction> broken(
-            String consequence, String inequality, String remedy, Setting... settings) {
-        return Stream.of(
-                new Contradiction(name(), consequence, inequality, List.of(settings), remedy));
+            String consequence, String inequality, Remedy remedy, Setting... settings) {
+        return broken(consequence, inequality, List.of(remedy), settings);
     }
 
-    /// All contradictions of a scenario, in the order of the file.
+    /// The same with alternative remedies, the best first.
+    default Stream<Contradiction> broken(
+            String consequence, String inequality, List<Remedy> remedies, Setting... settings) {
+        return Stream.of(
+                new Contradiction(name(), consequence, inequality, List.of(settings), remedies));
+    }
+
+    /// All contradictions of a scenario, in the order of the file and in its own setting names.
+    /// Each remedy has been applied to the file and linted again.
     static List<Contradiction> checkAll(Written written) {
-        return all().stream().flatMap(rule -> rule.check(written)).sorted(BY_PLACE).toList();
+        var found = violations(written);
+        var remedies = new Remedies(written, found);
+        return found.stream()
+                .map(it -> it.presented(written, remedies.of(it)))
+                .sorted(BY_PLACE)
+                .toList();
+    }
+
+    /// All contradictions as the rules state them, with remedies that are only proposals.
+    static List<Contradiction> violations(Written written) {
+        return all().stream().flatMap(rule -> rule.check(written)).toList();
     }
 
     /// One of each kind.

@@ -15,20 +15,33 @@ final class Spans {
 
     /// With three significant digits: `1.27s`.
     static String about(Duration span) {
-        return rounded(span, 3, RoundingMode.HALF_UP);
+        return Durations.print(rounded(span, 3, RoundingMode.HALF_UP));
     }
 
     /// With two significant digits, and not less: `1.3s`.
     static String atLeast(Duration span) {
+        return Durations.print(roundedUp(span));
+    }
+
+    /// With two significant digits, and not more.
+    static String atMost(Duration span) {
+        return Durations.print(rounded(span, 2, RoundingMode.DOWN));
+    }
+
+    static Duration roundedUp(Duration span) {
         return rounded(span, 2, RoundingMode.UP);
     }
 
-    private static String rounded(Duration span, int digits, RoundingMode mode) {
+    static Duration max(Duration one, Duration other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
+
+    private static Duration rounded(Duration span, int digits, RoundingMode mode) {
         long nanos =
                 BigDecimal.valueOf(span.toNanos())
                         .round(new MathContext(digits, mode))
                         .longValueExact();
-        return Durations.print(Duration.ofNanos(nanos));
+        return Duration.ofNanos(nanos);
     }
 
     static Duration mean(Distribution span) {

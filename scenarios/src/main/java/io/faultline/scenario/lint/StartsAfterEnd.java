@@ -4,11 +4,14 @@ import io.faultline.model.Definition;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /// A program that is due after the end of the run never runs, and so checks nothing.
 @Definition("every program starts before the run ends")
 public record StartsAfterEnd() implements Rule {
+
+    private static final Duration TIME_TO_RUN = Duration.ofSeconds(30);
 
     @Override
     public Stream<Contradiction> check(Written written) {
@@ -24,7 +27,14 @@ public record StartsAfterEnd() implements Rule {
                         broken(
                                 name + " never starts",
                                 reason,
-                                "start it earlier, or make the phases longer",
+                                Remedy.atLeast(
+                                        "phases.quiet",
+                                        scenario.programs()
+                                                .orElseThrow()
+                                                .starts(name)
+                                                .orElseThrow()
+                                                .minus(scenario.phases().chaos())
+                                                .plus(TIME_TO_RUN)),
                                 Setting.of(written, "programs." + name + ".starts")));
     }
 }

@@ -44,8 +44,15 @@ public record TimeoutChangedInPart() implements Rule {
         if (value.isEmpty()) {
             return Stream.empty();
         }
-        var timeout = timeout(following.get(changed.get()), preset, parameter, value.get());
-        var parameters = with(preset, parameter, timeout);
+        var timeout =
+                timeout(
+                        following.get(changed.get()),
+                        Presets.withDefaults(preset, written.settings()),
+                        parameter,
+                        value.get());
+        var given = new LinkedHashMap<>(written.settings());
+        given.put(parameter, timeout);
+        var parameters = Presets.withDefaults(preset, given);
         var left =
                 following.keySet().stream()
                         .filter(path -> isOfPreset(written, path))
@@ -67,8 +74,17 @@ public record TimeoutChangedInPart() implements Rule {
                                         left.getFirst(),
                                         following.get(left.getFirst()).fill(parameters),
                                         Setting.of(written, PROTOCOL + left.getFirst()).value()),
-                        "preset: { kind: %s, %s: %s } in place of %s"
-                                .formatted(preset, parameter, timeout.text(), changed.get()),
+                        following.keySet().stream()
+                                .filter(path -> written.places().of(PROTOCOL + path).isPresent())
+                                .filter(path -> !isOfPreset(written, path))
+                                .map(path -> Remedy.remove(PROTOCOL + path))
+                                .reduce(
+                                        Remedy.set(
+                                                Remedies.nameIn(written, parameter),
+                                                written.system()
+                                                        .orElseThrow()
+                                                        .text(parameter, timeout)),
+                                        Remedy::and),
                         Stream.concat(Stream.of(changed.get()), left.stream())
                                 .map(path -> Setting.of(written, PROTOCOL + path))
                                 .toArray(Setting[]::new));
@@ -90,8 +106,7 @@ public record TimeoutChangedInPart() implements Rule {
 
     /// The time-out that gives a setting its value; the setting grows as the time-out does.
     private static Amount timeout(
-            Formula formula, String preset, String parameter, Duration value) {
-        var usual = Presets.defaults(preset);
+            Formula formula, Map<String, Amount> usual, String parameter, Duration value) {
         return new Amount(
                 usual.get(parameter).value() + value.toNanos() - formula.begin(usual).value(),
                 true);

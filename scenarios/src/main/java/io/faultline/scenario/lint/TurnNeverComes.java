@@ -38,14 +38,10 @@ public record TurnNeverComes() implements Rule {
                                         : recovery.maxConcurrent() + " partitions"),
                 "lockTimeout %s < %s, the usual length of a recovery"
                         .formatted(Spans.about(recovery.lockTimeout().get()), Spans.about(usual)),
-                "lockTimeout: %s or more, or a larger maxConcurrent"
-                        .formatted(
-                                Spans.atLeast(
-                                        usual.multipliedBy(
-                                                2L
-                                                        * Math.ceilDiv(
-                                                                survivable,
-                                                                recovery.maxConcurrent())))),
+                Remedy.atLeast(
+                        "protocol.recovery.lockTimeout",
+                        usual.multipliedBy(
+                                2L * Math.ceilDiv(survivable, recovery.maxConcurrent()))),
                 Setting.of(written, "protocol.recovery.lockTimeout"),
                 Setting.of(written, "protocol.recovery.maxConcurrent"),
                 Setting.of(written, "protocol.recovery.phases.redistributing"),

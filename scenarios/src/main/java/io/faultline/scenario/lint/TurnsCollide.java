@@ -28,7 +28,7 @@ public record TurnsCollide() implements Rule {
                 "up to %s partitions may fail together > maxConcurrent %s, and all wait for the same"
                                 .formatted(survivable, recovery.maxConcurrent())
                         + " time",
-                "backoff: { jitter: full }, or contention: queue",
+                Remedy.set("protocol.recovery.contention", "queue"),
                 Setting.of(written, "protocol.recovery.backoff.jitter"),
                 Setting.of(written, "protocol.recovery.contention"),
                 Setting.of(written, "protocol.recovery.maxConcurrent"));

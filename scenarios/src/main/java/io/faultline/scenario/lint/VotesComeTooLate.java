@@ -38,8 +38,14 @@ public record VotesComeTooLate() implements Rule {
         return broken(
                 "no member is ever elected: each begins another election before its votes arrive",
                 "the longest %s %s < %s, the way to the nearest majority and back"
-                        .formatted(key, Spans.about(patience), Spans.about(shortest)),
-                "%s: %s or more".formatted(key, Spans.atLeast(shortest.multipliedBy(10))),
+                        .formatted(
+                                Setting.name(written, "protocol.leadership." + key),
+                                Spans.about(patience),
+                                Spans.about(shortest)),
+                Remedy.atLeast(
+                        "protocol.leadership." + key,
+                        shortest.multipliedBy(10),
+                        election.retry().orElse(election.timeout())),
                 Setting.of(written, "protocol.leadership." + key),
                 Setting.of(
                         written,

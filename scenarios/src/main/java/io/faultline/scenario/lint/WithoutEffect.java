@@ -111,7 +111,7 @@ public record WithoutEffect() implements Rule {
                                         broken(
                                                 path + " does nothing here",
                                                 idle.reason(),
-                                                "leave it out",
+                                                Remedy.remove(path),
                                                 Setting.of(written, path))));
     }
 

@@ -86,7 +86,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
         }
     }
 
-    private static Optional<String> meant(Map<String, Parameter> known, String name) {
+    static Optional<String> meant(Map<String, Parameter> known, String name) {
         return known.entrySet().stream()
                 .filter(entry ->
                         Stream.concat(Stream.of(entry.getKey()), entry.getValue().or().stream())

@@ -11,6 +11,7 @@ import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.preset.PresetOverrides;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Other values in a file that was written by hand: all else stays, comments included.
 final class Edit {
@@ -33,19 +35,54 @@ final class Edit {
     ///   beside it
     static Optional<String> of(Source written, Map<String, String> values, String scenario) {
         var places = new HashMap<String, Scalar>(); // never iterated
-        YamlReader.read(written.name(), written.text(), new Problems())
-                .ifPresent(tree -> collect(tree, "", places));
+        if (!(YamlReader.read(written.name(), written.text(), new Problems()).orElse(null)
+                instanceof Mapping tree)) {
+            return Optional.empty();
+        }
+        collect(tree, "", places);
         var found = new ArrayList<Map.Entry<Scalar, String>>();
+        var added = new ArrayList<String>();
         for (var value : values.entrySet()) {
-            var scalar =
-                    Optional.ofNullable(places.get("params." + value.getKey()))
-                            .or(() -> Optional.ofNullable(places.get(value.getKey())));
-            if (scalar.isEmpty()) {
+            var name = value.getKey();
+            var path = ScenarioParser.OVERRIDES.path(tree, name).map(it -> it.replace("\"", ""));
+            var scalar = places.getOrDefault("params." + name, places.get(path.orElse(name)));
+            if (scalar != null) {
+                found.add(Map.entry(scalar, value.getValue()));
+            } else if (path.isPresent()) {
+                added.add(
+                        ScenarioParser.OVERRIDES.setting(tree, name).orElseThrow()
+                                + ": "
+                                + value.getValue());
+            } else {
                 return Optional.empty();
             }
-            found.add(Map.entry(scalar.get(), value.getValue()));
         }
-        return replaced(written.text(), found).filter(text -> means(text, scenario));
+        var edits =
+                added.isEmpty()
+                        ? Stream.of(found)
+                        : presets(places, added)
+                                .map(preset -> {
+                                    var all = new ArrayList<>(found);
+                                    all.add(preset);
+                                    return all;
+                                });
+        return edits.flatMap(edit -> replaced(written.text(), edit).stream())
+                .filter(text -> means(text, scenario))
+                .findFirst();
+    }
+
+    /// Replacements for the preset's name that add entries after it, in flow and in block style.
+    private static Stream<Map.Entry<Scalar, String>> presets(
+            Map<String, Scalar> places, List<String> added) {
+        var flow = ", " + String.join(", ", added);
+        var alone = places.get(PresetOverrides.AT);
+        if (alone != null) {
+            return Stream.of(Map.entry(alone, "{ kind: " + alone.text() + flow + " }"));
+        }
+        var kind = places.get(PresetOverrides.AT + ".kind");
+        var line = "\n" + " ".repeat(Math.max(0, kind.place().source().indexOf("kind")));
+        return Stream.of(flow, line + String.join(line, added))
+                .map(entries -> Map.entry(kind, kind.text() + entries));
     }
 
     private static void collect(Yaml node, String path, Map<String, Scalar> places) {

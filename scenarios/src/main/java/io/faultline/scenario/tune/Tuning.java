@@ -10,12 +10,14 @@ import io.faultline.scenario.campaign.Sweep;
 import io.faultline.scenario.campaign.SweepReport.Fault;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.lint.Contradiction;
 
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -39,7 +41,11 @@ public final class Tuning implements Planner {
     /// How many settings are run with all seeds before the others are run with more.
     private static final int MEASURES = 4;
 
+    /// After this many rejections in a row, all candidates are linted at once.
+    private static final int LINTED_SINGLY = 4;
+
     private final Plan plan;
+    private final LintGate gate;
     private final List<Trial> trials;
     private List<Long> seeds;
     private int stage;
@@ -81,7 +87,9 @@ public final class Tuning implements Planner {
         }
     }
 
-    public Tuning(Plan plan) {
+    /// @param lint finds the contradictions of a cell
+    public Tuning(Plan plan, Function<Sweep.Cell, List<Contradiction>> lint) {
+        this.gate = new LintGate(plan.cells().cells().getFirst(), lint);
         this.plan = plan;
         int all = (int) plan.cells().seeds().count();
         this.trials = plan.cells().cells().stream().map(cell -> trial(cell, all)).toList();
@@ -141,7 +149,29 @@ public final class Tuning implements Planner {
     }
 
     private void choose() {
-        choice = Choice.of(today(), worth(), plan.goals(), plan.costs());
+        choice = choice(worth());
+    }
+
+    /// Chooses among the trials that pass lint.
+    private Choice choice(List<Trial> among) {
+        for (int round = 0; ; round++) {
+            var left =
+                    among.stream()
+                            .filter(trial -> gate.knownObjection(trial.cell()).isEmpty())
+                            .toList();
+            var next = Choice.of(today(), left, plan.goals(), plan.costs());
+            var candidates = round < LINTED_SINGLY ? next.rivals() : next.reached();
+            if (candidates.stream()
+                    .flatMap(it -> gate.objection(it.cell()).stream())
+                    .toList()
+                    .isEmpty()) {
+                return next;
+            }
+        }
+    }
+
+    LintGate gate() {
+        return gate;
     }
 
     private Iterable<Task> tasks(List<Trial> those, Seeds seeds) {
@@ -169,7 +199,7 @@ public final class Tuning implements Planner {
     private void giveUp() {
         var finished = worth().stream().filter(trial -> trial.runs() == seeds.size()).toList();
         var rivals =
-                Choice.of(today(), finished, plan.goals(), plan.costs()).rivals().stream()
+                choice(finished).rivals().stream()
                         .map(trial -> new Rival(trial, today(), plan.costs(), plan.goals()))
                         .toList();
         seeds = hardestFirst(rivals);

@@ -9,6 +9,7 @@ import io.faultline.scenario.campaign.Columns;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.compare.Contrast;
 import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.lint.Contradiction;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -146,11 +147,55 @@ public final class TuningReport {
                                     best(),
                                     proof.flatMap(Proof::gain).orElseThrow(),
                                     proof.flatMap(Proof::price).orElseThrow());
-            case TODAY -> "no other settings that were tried are better than today's";
+            case TODAY ->
+                    "no other settings that %s are better than today's".formatted(considered());
             case UNSURE -> doubt(proof.orElseThrow());
-            case UNREACHED -> "no settings that were tried reach " + goals() + closest().orElse("");
+            case UNREACHED ->
+                    "no settings that %s reach %s".formatted(considered(), goals())
+                            + closest().orElse("");
             case INTERRUPTED -> "not all runs were made";
         };
+    }
+
+    private String considered() {
+        return rejected().isEmpty() ? "were tried" : "were tried and pass lint";
+    }
+
+    /// The candidates for the best settings that lint rejects.
+    private List<Trial> rejected() {
+        return tuning.trials().stream()
+                .filter(trial -> tuning.gate().knownObjection(trial.cell()).isPresent())
+                .toList();
+    }
+
+    /// What lint has against the settings that were passed over, and against the best.
+    private Stream<String> lintNotes() {
+        var rejected = rejected();
+        var passedOver =
+                rejected.stream()
+                        .limit(1)
+                        .map(trial ->
+                                "lint rejects %s%s: %s"
+                                        .formatted(
+                                                trial.cell().words(),
+                                                rejected.size() > 1
+                                                        ? " and %s more"
+                                                                .formatted(rejected.size() - 1)
+                                                        : "",
+                                                words(
+                                                        tuning.gate()
+                                                                .objection(trial.cell())
+                                                                .orElseThrow())));
+        var kept =
+                choice.chosen().stream()
+                        .flatMap(best -> tuning.gate().contradictions(best.cell()).stream())
+                        .map(found -> "still to fix (lint has the remedy): " + words(found))
+                        .distinct();
+        return Stream.concat(passedOver, kept);
+    }
+
+    private static String words(Contradiction found) {
+        return "%s [%s]".formatted(found.consequence(), found.rule());
     }
 
     private String best() {
@@ -269,6 +314,7 @@ public final class TuningReport {
                     Quantity.count(tuning.trials().size() - tried(), "cell")
                             + " cannot be run: see tune.json");
         }
+        lintNotes().forEach(lines::add);
         lines.add("");
         lines.addAll(table());
         proof.ifPresent(it -> {
@@ -401,6 +447,9 @@ public final class TuningReport {
                         .with("cell", trial.cell().number())
                         .with("values", trial.cell().values())
                         .with("runs", trial.runs());
+        tuning.gate()
+                .knownObjection(trial.cell())
+                .ifPresent(it -> json.with("rejectedByLint", it.rule()));
         return (trial.isGivenUp()
                         ? json.with("givenUp", trial.givenUp())
                         : json.with("reached", choice.reached().contains(trial)))

@@ -163,6 +163,18 @@ class RuleTest {
                         Map.of(),
                         count("escalated")),
                 new Twins(
+                        CheckpointsTimeOut.class,
+                        Map.of(),
+                        Map.of(
+                                "protocol.recovery.strategy",
+                                "{ kind: restore, checkpoints: { interval: 5s, duration: 8s,"
+                                        + " timeout: 5s } }"),
+                        Map.of(
+                                "protocol.recovery.strategy",
+                                "{ kind: restore, checkpoints: { interval: 5s, duration: 4s,"
+                                        + " timeout: 5s } }"),
+                        count("checkpoint-aborted")),
+                new Twins(
                         TurnNeverComes.class,
                         FIVE_CRASHES,
                         Map.of("protocol.recovery.lockTimeout", "100ms"),
@@ -348,6 +360,45 @@ class RuleTest {
                 .isGreaterThan(twins.harm.applyAsDouble(Run.of(well.scenario(), "", "").result()));
     }
 
+    /// The first remedy does about as well as the healthy twin. The remedy of `barrier-never-first`
+    /// removes settings without effect, so it changes no run.
+    @ParameterizedTest
+    @MethodSource("twins")
+    void eachRemedyRemovesTheContradictionAndItsHarm(Twins twins) {
+        var ill = written(twins.settings, twins.ill);
+        var before = found(ill);
+        var remedies =
+                Rule.checkAll(ill).stream()
+                        .filter(found -> found.rule().equals(twins.name()))
+                        .flatMap(found -> found.remedies().stream())
+                        .toList();
+        assertThat(remedies).isNotEmpty();
+        double worst = harm(twins, ill);
+        double best = harm(twins, written(twins.settings, twins.well));
+        for (var remedy : remedies) {
+            var repaired = RemediesTest.applied(ill, remedy);
+            assertThat(found(repaired)).doesNotContain(twins.name()).isSubsetOf(before);
+            if (twins.rule != BarrierNeverFirst.class) {
+                double limit =
+                        remedy.equals(remedies.getFirst()) ? best + (worst - best) / 10 : worst;
+                assertThat(harm(twins, repaired)).as(remedy.sentence()).isLessThan(limit);
+            }
+        }
+    }
+
+    @Test
+    void everyScenarioOfTheCatalogueCanBeRepaired() {
+        CATALOGUE.forEach((source, rules) -> {
+            if (!rules.isEmpty()) {
+                RemediesTest.repaired(new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()));
+            }
+        });
+    }
+
+    private static double harm(Twins twins, Written written) {
+        return twins.harm.applyAsDouble(Run.of(written.scenario(), "", "").result());
+    }
+
     @Test
     void everyRuleHasTwins() {
         var tried =
@@ -460,6 +511,7 @@ class RuleTest {
                         worked/sc-02-fourth-request: turn-never-comes
                         worked/sc-02-gives-up: turn-never-comes
                         worked/sc-25-quorum-lost: quorum-lost-for-good
+                        worked/sc-28-jump: clock-step-taken-for-silence
                         worked/sc-31-2-of-4-at-once: quorum-lost-for-good
                         worked/sc-31-2-of-4-staggered: quorum-lost-for-good
                         worked/sc-31-3-of-6-at-once: quorum-lost-for-good
@@ -562,7 +614,7 @@ class RuleTest {
                 .singleElement()
                 .satisfies(lease -> {
                     assertThat(lease.inequality()).isEqualTo("valid 40s > lasts 30s");
-                    assertThat(lease.remedy()).isEqualTo("valid: less than 30s");
+                    assertThat(lease.remedy()).isEqualTo("set protocol.leadership.valid to 25s");
                     assertThat(lease.settings())
                             .extracting(
                                     Contradiction.Setting::path,

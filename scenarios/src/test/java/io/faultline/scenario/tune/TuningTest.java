@@ -60,7 +60,8 @@ class TuningTest {
                                 GOALS,
                                 costs,
                                 Seeds.from(100, 2),
-                                thorough));
+                                thorough),
+                        _ -> List.of());
         long runs = 0;
         for (var round = tuning.next(); tuning.fresh().isEmpty(); round = tuning.next()) {
             boolean isEmpty = true;

@@ -1,0 +1,58 @@
+package io.faultline.scenario.lint;
+
+import io.faultline.model.Definition;
+import io.faultline.model.checkpoint.CheckpointSettings;
+import io.faultline.model.recovery.Restore;
+import io.faultline.scenario.Written;
+import io.faultline.scenario.lint.Contradiction.Setting;
+
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/// A full checkpoint must be written before its timeout. The first checkpoint is a full one, so
+/// otherwise none ever completes.
+@Definition("a full checkpoint is written within its `timeout`; otherwise none ever completes")
+public record CheckpointsTimeOut() implements Rule {
+
+    private static final String AT = "protocol.recovery.strategy.checkpoints.";
+
+    @Override
+    public Stream<Contradiction> check(Written written) {
+        return written.scenario().protocol().recovery().strategy()
+                        instanceof Restore(var checkpoints, _)
+                ? checkpoints.deadline().stream()
+                        .filter(deadline -> checkpoints.writing().compareTo(deadline) > 0)
+                        .flatMap(deadline -> broken(written, checkpoints, deadline))
+                : Stream.empty();
+    }
+
+    private Stream<Contradiction> broken(
+            Written written, CheckpointSettings checkpoints, Duration deadline) {
+        var topology = written.scenario().topology();
+        int sharingDisk = Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
+        var transfer = checkpoints.writing().minus(checkpoints.duration());
+        var keys =
+                transfer.isZero()
+                        ? Stream.of("timeout", "duration")
+                        : Stream.of("timeout", "duration", "state", "disk");
+        return broken(
+                "no checkpoint ever completes"
+                        + (checkpoints.tolerated().isPresent() && !checkpoints.timeoutWaits()
+                                ? ", and the job restarts from scratch again and again"
+                                : ", so there is nothing to restore after a crash"),
+                "duration %s%s > %s %s"
+                        .formatted(
+                                Spans.about(checkpoints.duration()),
+                                transfer.isZero()
+                                        ? ""
+                                        : " + %s to write the state"
+                                                .formatted(Spans.about(transfer)),
+                                checkpoints.timeoutWaits()
+                                        ? "the first checkpoint due after the timeout, at"
+                                        : "timeout",
+                                Spans.about(deadline)),
+                Remedy.atLeast(
+                        AT + "timeout", checkpoints.writing().multipliedBy(2L * sharingDisk)),
+                keys.map(key -> Setting.of(written, AT + key)).toArray(Setting[]::new));
+    }
+}

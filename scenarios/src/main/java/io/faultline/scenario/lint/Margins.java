@@ -1,0 +1,75 @@
+package io.faultline.scenario.lint;
+
+import io.faultline.model.leadership.Leadership;
+import io.faultline.scenario.Scenario;
+
+import java.time.Duration;
+
+/// Upper estimates that a remedy must allow for. Rules report what is certain to go wrong; their
+/// remedies must also cover what is only likely to.
+final class Margins {
+
+    /// Runs of lost heartbeats that are rarer than this are ignored.
+    private static final double RARE = 1e-3;
+
+    private static final int MAX_LOST = 100;
+
+    private Margins() {}
+
+    /// The longest time between two heartbeats of a healthy sender, as they arrive.
+    static Duration gap(Scenario scenario, Duration heartbeat) {
+        var network = scenario.topology().network();
+        double loss = network.loss().value();
+        long periods = loss == 0 ? 1 : (long) Math.ceil(Math.log(RARE) / Math.log(loss));
+        return heartbeat
+                .multipliedBy(Math.clamp(periods, 1, MAX_LOST))
+                .plus(Leadership.longest(network.latency()))
+                .minus(Spans.least(network.latency()))
+                .plus(Leadership.longest(network.jitter()));
+    }
+
+    /// The longest round trip.
+    static Duration roundTrip(Scenario scenario) {
+        var network = scenario.topology().network();
+        return network.roundTrips().values().stream()
+                .flatMap(trips -> trips.values().stream())
+                .reduce(Leadership.longest(network.latency()).multipliedBy(2), Spans::max)
+                .plus(Leadership.longest(network.jitter()).multipliedBy(2));
+    }
+
+    /// The longest first attempt to recover a partition.
+    static Duration attempt(Scenario scenario) {
+        var recovery = scenario.protocol().recovery();
+        var phases = recovery.strategy().levels(recovery).getFirst().phases();
+        return Leadership.longest(phases.detecting())
+                .plus(Leadership.longest(phases.redistributing()))
+                .plus(Leadership.longest(phases.rebalancing()))
+                .plus(Leadership.longest(phases.validating()))
+                .plus(
+                        recovery.transfer()
+                                .map(transfer -> transfer.moving(scenario.topology().entities()))
+                                .orElse(Duration.ZERO));
+    }
+
+    /// The time from a crash until it is detected.
+    static Duration detection(Scenario scenario) {
+        return scenario.protocol()
+                .detector()
+                .map(detector -> detector.detection().plus(roundTrip(scenario)))
+                .orElse(Duration.ZERO);
+    }
+
+    /// The time from a crash until its recovery, if all planned crashes queue up before it.
+    static Duration recovery(Scenario scenario) {
+        var topology = scenario.topology();
+        long lost =
+                Losses.ofCrashes(scenario).stream().mapToLong(Losses.Loss::count).sum()
+                        * Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
+        long turns = Math.ceilDiv(lost, scenario.protocol().recovery().maxConcurrent());
+        return detection(scenario)
+                .plus(
+                        attempt(scenario)
+                                .plus(roundTrip(scenario))
+                                .multipliedBy(2 * Math.max(1, turns)));
+    }
+}

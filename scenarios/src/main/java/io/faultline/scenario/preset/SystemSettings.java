@@ -1,0 +1,221 @@
+package io.faultline.scenario.preset;
+
+import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.Places;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.DoublePredicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Translates between the model's settings and those of the real system whose preset a scenario
+/// uses. Model settings that the scenario overrides are not derived from the system's.
+public final class SystemSettings {
+
+    private static final Pattern NAMES_ITS_UNIT = Pattern.compile("(?i).*([._]ms|millis|seconds)");
+
+    /// Values with two significant digits, in ascending order; as nanoseconds, up to 27 hours.
+    private static final List<Long> ROUND =
+            LongStream.iterate(1, scale -> scale <= 1_000_000_000_000L, scale -> scale * 10)
+                    .flatMap(scale -> LongStream.range(1, 100).map(digits -> digits * scale))
+                    .distinct()
+                    .sorted()
+                    .boxed()
+                    .toList();
+
+    private final String preset;
+    private final Map<String, Amount> given;
+    private final SequencedMap<String, Parameter> parameters;
+    private final SequencedMap<String, Formula> derived = new LinkedHashMap<>();
+
+    /// @param given the system's settings that are not at their defaults
+    /// @param places where the scenario's settings come from
+    public SystemSettings(String preset, Map<String, Amount> given, Places places) {
+        this.preset = preset;
+        this.given = given;
+        this.parameters = Presets.parameters(preset);
+        Presets.formulas(preset)
+                .forEach((path, formula) -> {
+                    if (places.of("protocol." + path).flatMap(it -> it.preset()).isPresent()) {
+                        derived.put("protocol." + path, formula);
+                    }
+                });
+    }
+
+    public String preset() {
+        return preset;
+    }
+
+    /// The current value of a setting of the system.
+    public Amount value(String name) {
+        return values(Map.of()).get(name);
+    }
+
+    /// Whether a model setting is computed from the system's settings.
+    public boolean derives(String path) {
+        return derived.containsKey(path);
+    }
+
+    /// The system's settings that determine a model setting, or any setting below a path. Switches
+    /// and defaults that follow another setting are left out.
+    public List<String> behind(String path) {
+        return derived.entrySet().stream()
+                .filter(it -> it.getKey().equals(path) || it.getKey().startsWith(path + "."))
+                .flatMap(it -> names(it.getValue()))
+                .filter(name -> given.containsKey(name) || !parameters.get(name).isDerived())
+                .distinct()
+                .toList();
+    }
+
+    /// The system's name for a model setting that has the same value, or whose range begins there.
+    public Optional<String> nameOf(String path) {
+        return Optional.ofNullable(derived.get(path))
+                .flatMap(formula ->
+                        names(formula)
+                                .findFirst()
+                                .filter(name ->
+                                        formula.begin(values(Map.of())).equals(value(name))));
+    }
+
+    /// Reads a value of a setting; empty if it is malformed.
+    public Optional<Amount> read(String name, String text) {
+        try {
+            return Optional.of(parameters.get(name).read(text));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Formats a value: as a bare number if the name states the unit, as in `timeout.ms`.
+    public String text(String name, Amount value) {
+        return NAMES_ITS_UNIT.matcher(name).matches() ? bare(name, value) : value.text();
+    }
+
+    /// Formats a value in the system's own unit, if it is a whole number of them.
+    public String bare(String name, Amount value) {
+        if (parameters.get(name).is().matches("true|false")) {
+            return String.valueOf(value.value() != 0);
+        }
+        double count = value.value() / unit(name);
+        return count == Math.rint(count)
+                ? BigDecimal.valueOf((long) count).toPlainString()
+                : value.text();
+    }
+
+    /// The same system with some settings changed.
+    private Map<String, Amount> values(Map<String, Amount> changes) {
+        var all = new LinkedHashMap<>(given);
+        all.putAll(changes);
+        return Presets.withDefaults(preset, all);
+    }
+
+    /// Extends changes of the system's settings so that a model setting is at least, or at most, a
+    /// bound. Prefers the change that does not slow heartbeats down, then the one with the fewest
+    /// side effects.
+    ///
+    /// @return empty if the system cannot be configured that way
+    public Optional<Map<String, Amount>> solve(
+            String path, double bound, boolean isMinimum, Map<String, Amount> changes) {
+        var formula = derived.get(path);
+        var unlimited = new Formula(formula.text().split(" \\.\\. | at ")[0]);
+        var solutions = new ArrayList<Map<String, Amount>>();
+        for (var name : names(unlimited).toList()) {
+            solve(unlimited, name, bound, isMinimum, changes)
+                    .ifPresent(first ->
+                            names(formula)
+                                    .filter(limit -> !limit.equals(name))
+                                    .flatMap(limit ->
+                                            solve(formula, limit, bound, isMinimum, first).stream())
+                                    .findFirst()
+                                    .or(() -> solve(formula, name, bound, isMinimum, first))
+                                    .ifPresent(solutions::add));
+        }
+        return solutions.stream()
+                .min(Comparator.comparing(this::slowsHeartbeats).thenComparing(this::effects));
+    }
+
+    /// Bisects the round values of one setting. Formulas grow with the settings that matter here.
+    private Optional<Map<String, Amount>> solve(
+            Formula formula,
+            String name,
+            double bound,
+            boolean isMinimum,
+            Map<String, Amount> changes) {
+        var today = values(changes).get(name);
+        DoublePredicate fits =
+                value -> {
+                    var tried = with(changes, name, new Amount(value, today.isTime()));
+                    double result = formula.begin(values(tried)).value();
+                    return isMinimum ? result >= bound : result <= bound;
+                };
+        if (fits.test(today.value())) {
+            return Optional.of(changes);
+        }
+        long step = Presets.defaults(preset).get(name).value() % unit(name) == 0 ? unit(name) : 1;
+        var candidates =
+                (isMinimum ? ROUND : ROUND.reversed())
+                        .stream()
+                                .filter(it -> it % step == 0 && isMinimum == it > today.value())
+                                .toList();
+        int low = 0;
+        int high = candidates.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (fits.test(candidates.get(middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low == candidates.size()
+                ? Optional.empty()
+                : Optional.of(with(changes, name, new Amount(candidates.get(low), today.isTime())));
+    }
+
+    private static Map<String, Amount> with(
+            Map<String, Amount> changes, String name, Amount value) {
+        var all = new LinkedHashMap<>(changes);
+        all.put(name, value);
+        return all;
+    }
+
+    private boolean slowsHeartbeats(Map<String, Amount> changes) {
+        return derived.entrySet().stream()
+                .filter(it -> it.getKey().endsWith(".heartbeat") || it.getKey().endsWith(".renew"))
+                .map(Map.Entry::getValue)
+                .anyMatch(it ->
+                        it.begin(values(changes)).value() > it.begin(values(Map.of())).value());
+    }
+
+    private long effects(Map<String, Amount> changes) {
+        var before = values(Map.of());
+        var after = values(changes);
+        return derived.values().stream()
+                .filter(it -> !it.fill(before).equals(it.fill(after)))
+                .count();
+    }
+
+    private Stream<String> names(Formula formula) {
+        return Stream.of(formula.text().split(" "))
+                .filter(parameters::containsKey)
+                .filter(name -> !parameters.get(name).is().matches("true|false"))
+                .distinct();
+    }
+
+    /// What a bare number counts, in nanoseconds; 1 if the setting is not a time.
+    private long unit(String name) {
+        return parameters
+                .get(name)
+                .unit()
+                .map(it -> Durations.parse("1" + it).toNanos())
+                .orElse(1L);
+    }
+}

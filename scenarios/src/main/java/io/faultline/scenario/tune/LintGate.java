@@ -1,0 +1,48 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.scenario.campaign.Sweep.Cell;
+import io.faultline.scenario.lint.Contradiction;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// Keeps `tune` from recommending settings that `lint` rejects.
+///
+/// A contradiction of today's settings that a cell leaves exactly as it is does not count against
+/// that cell: the varied settings have no part in it. Cells are linted on demand, since a rule may
+/// take longer than a run.
+final class LintGate {
+
+    private final Cell today;
+    private final Function<Cell, List<Contradiction>> lint;
+    private final Map<Integer, List<Contradiction>> found = new TreeMap<>();
+
+    LintGate(Cell today, Function<Cell, List<Contradiction>> lint) {
+        this.today = today;
+        this.lint = lint;
+    }
+
+    List<Contradiction> contradictions(Cell cell) {
+        return found.computeIfAbsent(cell.number(), _ -> lint.apply(cell));
+    }
+
+    /// The first contradiction that a cell's values cause or take part in.
+    Optional<Contradiction> objection(Cell cell) {
+        var existing = contradictions(today);
+        return contradictions(cell).stream()
+                .filter(it -> existing.stream().noneMatch(other -> isSame(it, other)))
+                .findFirst();
+    }
+
+    /// The objection to a cell, if it has been linted already.
+    Optional<Contradiction> knownObjection(Cell cell) {
+        return found.containsKey(cell.number()) ? objection(cell) : Optional.empty();
+    }
+
+    private static boolean isSame(Contradiction one, Contradiction other) {
+        return one.rule().equals(other.rule()) && one.inequality().equals(other.inequality());
+    }
+}
