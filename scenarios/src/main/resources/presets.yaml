@@ -43,7 +43,7 @@ ceph:
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L6710, https://github.com/ceph/ceph/blob/v18.2.7/src/mon/OSDMonitor.cc#L3398]
     - what: "it is out, and its data are copied, 600 s after it went down"
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/common/options/mon.yaml.in#L934]
-  missing: ["that each of more than eleven OSDs is asked by ten others", "that both reporters must be on different hosts", "that an OSD which often failed is given more time", "that none is marked down while less than 30 % are up"]
+  missing: ["that each of more than eleven OSDs is asked by ten others", "that both reporters must be on different hosts", "that an OSD which often failed is given more time", "that none is marked down while less than 30 % are up", "that I/O to an OSD blocks until it is marked down"]
   parameters:
     osd_heartbeat_grace: { is: 20s, unit: s, or: [grace] }
     osd_heartbeat_interval: { is: 6s, unit: s, or: [interval] }
