@@ -86,7 +86,7 @@ public class ProgramThread extends VirtualThread {
             int characteristics) {
         super(
                 ProgramThreads.scheduler(jvm),
-                name != null ? name : newName(),
+                name != null ? name : ProgramThreads.genThreadName(),
                 characteristics,
                 body);
         body.thread = this;
@@ -134,11 +134,6 @@ public class ProgramThread extends VirtualThread {
             throw new NullPointerException("'name' is null");
         }
         return name;
-    }
-
-    private static String newName() {
-        var jvm = ProgramThreads.jvm();
-        return jvm == null ? genThreadName() : jvm.nextThreadName();
     }
 
     @Override

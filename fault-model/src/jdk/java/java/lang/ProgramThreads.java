@@ -245,6 +245,13 @@ public final class ProgramThreads {
         return jvm == null ? Thread.ThreadIdentifiers.next() : jvm.nextThread();
     }
 
+    /// So are the names of threads that were given none.
+    @InPlaceOf(Thread.class)
+    public static String genThreadName() {
+        var jvm = jvm();
+        return jvm == null ? Thread.genThreadName() : jvm.nextThreadName();
+    }
+
     /// The upper half tells programs apart.
     @InPlaceOf(Thread.class)
     public static long threadId(Thread thread) {

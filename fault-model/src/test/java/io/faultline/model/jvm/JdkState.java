@@ -61,6 +61,7 @@ public final class JdkState {
         print("random hashes", JdkState::hashCodes);
         print("random bytes", JdkState::secureBytes);
         print("random thread", () -> new Thread().threadId());
+        print("random thread name", () -> Thread.ofPlatform().unstarted(() -> {}).getName());
         System.exit(0);
     }
 
