@@ -6,7 +6,6 @@ import io.faultline.jdk.InPlaceOf;
 import jdk.internal.loader.BuiltinClassLoader;
 import jdk.internal.loader.ClassLoaders;
 
-import java.lang.reflect.Method;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
 
@@ -53,22 +52,6 @@ public final class ProgramClasses {
             }
         }
         return false;
-    }
-
-    /// In order of name. The JVM has them in the order of where their names are in its memory,
-    /// which differs in every run.
-    @InPlaceOf(Class.class)
-    public static Method[] getDeclaredMethods0(Class<?> type, boolean isPublic) {
-        var methods = type.getDeclaredMethods0(isPublic);
-        for (int i = 1; i < methods.length; i++) {
-            var method = methods[i];
-            int at = i;
-            for (; at > 0 && methods[at - 1].getName().compareTo(method.getName()) > 0; at--) {
-                methods[at] = methods[at - 1];
-            }
-            methods[at] = method;
-        }
-        return methods;
     }
 
     /// Classes that a program loads by a loader of its own, as servers of applications do, or that

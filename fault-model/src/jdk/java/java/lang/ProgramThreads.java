@@ -1,5 +1,6 @@
 package java.lang;
 
+import io.faultline.jdk.AddedTo;
 import io.faultline.jdk.Carriers;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Refusal;
@@ -252,10 +253,11 @@ public final class ProgramThreads {
         return jvm == null ? Thread.genThreadName() : jvm.nextThreadName();
     }
 
-    /// The upper half tells programs apart.
-    @InPlaceOf(Thread.class)
+    /// The upper half tells programs apart. The method itself is replaced, since calls name it by
+    /// any subclass.
+    @AddedTo(Thread.class)
     public static long threadId(Thread thread) {
-        return (int) thread.threadId();
+        return (int) thread.tid;
     }
 
     /// `java.util.concurrent` knows its workers by the threads that carry them.

@@ -23,6 +23,7 @@ public final class HashCodes {
 
     private static final int MASK = 0x7FFF_FFFF;
     private static final int TAG = 3;
+    private static final int UNLOCKED = 1;
     private static final int IN_MONITOR = 2;
 
     private static final int ODD = 0x9E37_79B9;
@@ -80,7 +81,7 @@ public final class HashCodes {
         while (true) {
             long header = unsafe.getLong(object, 0L);
             if ((header & TAG) == IN_MONITOR) {
-                return System.identityHashCode(object);
+                return ofInflated(object, header & ~TAG);
             }
             int known = (int) (header >>> SHIFT & MASK);
             if (known != 0) {
@@ -99,6 +100,26 @@ public final class HashCodes {
         }
     }
 
+    /// An object that was waited on, contended, or locked by a thread that paused has its header in
+    /// the first word of its monitor (`ObjectMonitor::_metadata` in HotSpot). The JVM may deflate
+    /// the monitor meanwhile, which moves the header back.
+    private static int ofInflated(Object object, long monitor) {
+        var unsafe = Unsafe.getUnsafe();
+        long header = unsafe.getLong(monitor);
+        var jvm = ProgramThreads.jvm();
+        if (jvm != null && (header & TAG) == UNLOCKED && (header >>> SHIFT & MASK) == 0) {
+            long code = jvm.hashCodes().next(object.getClass());
+            if (unsafe.getLongVolatile(object, 0L) == (monitor | IN_MONITOR)) {
+                unsafe.compareAndSetLong(null, monitor, header, header | code << SHIFT);
+            }
+            long deflated = unsafe.getLongVolatile(object, 0L);
+            if ((deflated & TAG) != IN_MONITOR && (deflated >>> SHIFT & MASK) == 0) {
+                unsafe.compareAndSetLong(object, 0L, deflated, deflated | code << SHIFT);
+            }
+        }
+        return System.identityHashCode(object);
+    }
+
     /// A constant of the JDK is for all programs: none may find what the seed of another has drawn,
     /// or the JVM by chance.
     private static int ofCommon(Enum<?> constant) {
@@ -115,6 +136,9 @@ public final class HashCodes {
     public static int identityHashCode(Object object) {
         if (object == null) {
             return 0;
+        }
+        if (object instanceof ClassChanges) {
+            fix(object, 1); // A program's loader is hashed when it is created, for its name.
         }
         if (object instanceof Enum<?> constant && isOfJdk(object.getClass())) {
             return ofCommon(constant);

@@ -115,6 +115,7 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
                     "programs cannot run in virtual time on this JVM, which keeps hash codes"
                             + " elsewhere than that of JDK 25.0.3");
         }
+        HashCodes.fix(Runtime.getRuntime(), 3);
         Initialising.beginWithPrograms();
         Current.jvm = ProgramThreads::jvm;
         Current.end = SimulatedJvm::endAll;
@@ -138,6 +139,7 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
         this.born = platform.nanoTime();
         this.pid = 1000 + (platform.chance() >>> 1) % 30_000;
         this.hashCodes = new HashCodes.Generator(platform.chance());
+        HashCodes.fix(group, 2);
     }
 
     /// Called by [Jvm#start].

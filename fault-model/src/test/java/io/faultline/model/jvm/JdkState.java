@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.ResourceBundle;
+import java.util.Timer;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
@@ -62,6 +63,12 @@ public final class JdkState {
         print("random bytes", JdkState::secureBytes);
         print("random thread", () -> new Thread().threadId());
         print("random thread name", () -> Thread.ofPlatform().unstarted(() -> {}).getName());
+        print("random virtual thread", () -> Thread.ofVirtual().unstarted(() -> {}));
+        print("random methods", () -> List.of(Properties.class.getDeclaredMethods()).hashCode());
+        print("random hash of a monitor", JdkState::hashCodeAfterWait);
+        print("random loader", JdkState.class::getClassLoader);
+        print("random group", () -> Thread.currentThread().getThreadGroup().hashCode());
+        print("timer", JdkState::timerSurvivesCollection);
         System.exit(0);
     }
 
@@ -145,6 +152,25 @@ public final class JdkState {
         long before = threads("Keep-Alive-Timer");
         Thread.sleep(20_000);
         return List.of(before, threads("Keep-Alive-Timer"));
+    }
+
+    /// The JVM's cleaner would stop the thread of a timer at a moment that no seed determines.
+    @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
+    private static boolean timerSurvivesCollection() throws InterruptedException {
+        new Timer("dropped").purge();
+        for (int i = 0; i < 3; i++) {
+            System.gc();
+            Thread.sleep(1);
+        }
+        return threads("dropped") == 1;
+    }
+
+    private static int hashCodeAfterWait() throws InterruptedException {
+        var lock = new Object();
+        synchronized (lock) {
+            lock.wait(1);
+            return lock.hashCode();
+        }
     }
 
     private static long threads(String name) {

@@ -77,6 +77,7 @@ class ProcessIsolationTest {
         Map.of(
                         "drivers", "1",
                         "login timeout", "0",
+                        "timer", "true",
                         "had naming builder", "false",
                         "had provider entry", "false",
                         "had property", "false",

@@ -1,0 +1,33 @@
+package java.lang.ref;
+
+import io.faultline.jdk.InPlaceOf;
+
+/// A cleaning action of the JDK that runs only when its object is closed, not when it is collected.
+///
+/// These actions stop the threads of an unreachable timer, executor or client. The JVM's cleaner
+/// would wake a program's thread whenever the real garbage collector runs.
+public final class ExplicitCleanable implements Cleaner.Cleanable {
+
+    private final Runnable action;
+    private boolean isCleaned;
+
+    private ExplicitCleanable(Runnable action) {
+        this.action = action;
+    }
+
+    @InPlaceOf(value = Cleaner.class, in = "java.util.Timer", forPrograms = true)
+    @InPlaceOf(value = Cleaner.class, in = "java.util.concurrent.", forPrograms = true)
+    @InPlaceOf(value = Cleaner.class, in = "jdk.internal.net.http.", forPrograms = true)
+    @InPlaceOf(value = Cleaner.class, in = "com.sun.jndi.dns.", forPrograms = true)
+    public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+        return new ExplicitCleanable(action);
+    }
+
+    @Override
+    public void clean() {
+        if (!isCleaned) {
+            isCleaned = true;
+            action.run();
+        }
+    }
+}
