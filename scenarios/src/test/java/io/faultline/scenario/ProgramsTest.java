@@ -204,8 +204,8 @@ class ProgramsTest {
     void whatIsWrongIsNamedWithItsPlace() {
         refuses(
                 REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
-                "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath,"
-                        + " libraries, interruptEvery, stepsTake — did you mean 'classPath'?");
+                "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"
+                    + " interruptEvery, stepsTake, enableAssertions — did you mean 'classPath'?");
         refuses(
                 REST + "programs: { zk1: { like: zk2 } }",
                 "programs.yaml:5:11: programs: zk1 is like 'zk2', which is no program; known: zk1");

@@ -48,6 +48,7 @@ public final class JdkState {
     private JdkState() {}
 
     /// @param args the user, and the only TLS version that its client enables
+    @SuppressWarnings("PMD.AvoidThreadGroup") // Programs can hash it.
     public static void main(String[] args) throws Exception {
         // First, since the initialiser of ProcessHandle draws a random number.
         print("random pid", () -> ProcessHandle.current().pid());
