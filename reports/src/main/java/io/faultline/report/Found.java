@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.diagnosis.Outage;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
@@ -38,9 +39,12 @@ public record Found(
         String accepts,
         int witness) {
 
-    /// The worst first, and of those the longest.
+    private static final String OUTAGE = new Outage().name();
+
+    /// The worst first, and of those the longest. An outage follows what may explain it.
     private static final Comparator<Found> WORST =
             Comparator.comparing(Found::harm)
+                    .thenComparing(found -> found.name.equals(OUTAGE))
                     .thenComparing(found -> -found.to.since(found.from).toNanos())
                     .thenComparing(Found::from);
 

@@ -54,6 +54,7 @@ public record HtmlReport() implements Report {
 
     private static void fill(Result result, Optional<ClusterMap> cluster, Html html) {
         banner(result, html);
+        result.impact().ifPresent(impact -> ImpactWording.table(impact).write(html));
         expectations(result, html);
         findings(result, html);
         threadFailures(result, html);

@@ -50,6 +50,7 @@ public record JsonResult() implements Report {
                         "grave",
                         Finding.grave(result.findings(), outcome.clock()).stream()
                                 .map(Finding::label))
+                .with("impact", result.impact())
                 .with("replay", result.replay())
                 .with(
                         "run",

@@ -8,6 +8,7 @@ import io.faultline.model.cluster.Parting;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Samples;
@@ -45,6 +46,7 @@ import java.util.stream.Stream;
 /// @param partings how the network was cut, as far as is known
 /// @param replay the command that repeats the run
 /// @param version the version of the product
+/// @param impact what the faults cost the users; empty unless the system is a model with shards
 public record Result(
         String scenario,
         long seed,
@@ -61,7 +63,46 @@ public record Result(
         SequencedMap<PartitionId, Location> places,
         List<Parting> partings,
         String replay,
-        String version) {
+        String version,
+        Optional<Impact> impact) {
+
+    /// A result that does not say what its faults cost.
+    public Result(
+            String scenario,
+            long seed,
+            String fingerprint,
+            Outcome outcome,
+            Phases phases,
+            Trace trace,
+            SequencedMap<String, Measurement> measurements,
+            List<Metric> own,
+            List<Finding> findings,
+            List<Found> found,
+            Verdict verdict,
+            Map<String, String> definitions,
+            SequencedMap<PartitionId, Location> places,
+            List<Parting> partings,
+            String replay,
+            String version) {
+        this(
+                scenario,
+                seed,
+                fingerprint,
+                outcome,
+                phases,
+                trace,
+                measurements,
+                own,
+                findings,
+                found,
+                verdict,
+                definitions,
+                places,
+                partings,
+                replay,
+                version,
+                Optional.empty());
+    }
 
     public Result {
         places = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(places));

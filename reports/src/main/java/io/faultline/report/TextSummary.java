@@ -3,7 +3,8 @@ package io.faultline.report;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.Kind;
 import io.faultline.report.diagnosis.Finding;
-import io.faultline.report.metric.Measurement;
+import io.faultline.report.impact.FaultImpact;
+import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Answer;
@@ -12,9 +13,9 @@ import io.faultline.report.verdict.Judgement;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 /// @param colour whether to colour the answers by ANSI escape codes
 public record TextSummary(boolean colour) {
 
-    /// How many lines are printed at most.
+    /// How many lines are printed at most, not counting the impact of the faults.
     public static final int MAX_LINES = 25;
 
     private static final List<String> LATENCIES =
@@ -32,6 +33,7 @@ public record TextSummary(boolean colour) {
 
     private static final int MAX_NAME = 60;
     private static final int MAX_FOUND = 3;
+    private static final int MAX_IMPACT = 12;
 
     /// Prints a summary.
     public void print(Result result, Appendable out) throws IOException {
@@ -49,14 +51,20 @@ public record TextSummary(boolean colour) {
                         + result.scenario()
                         + reason(result, failures));
         lines.add("");
+        int room = MAX_LINES - lines.size();
+        result.impact().ifPresent(impact -> impact(impact, lines));
         var below = new ArrayList<String>();
         found(result, below);
         var stacks = ThreadFailure.text(failures);
         below.addAll(stacks);
-        latencies(result.measurements(), below);
+        int table = below.size();
+        latencies(result, below);
+        int afterTable = below.size();
         facts(result, below);
-        int room = MAX_LINES - lines.size() - below.size() + stacks.size();
-        judgements(result.verdict().byUrgency(), room, lines);
+        judgements(result.verdict().byUrgency(), room - below.size() + stacks.size(), lines);
+        if (lines.size() + below.size() - stacks.size() > MAX_LINES) {
+            below.subList(table, afterTable).clear(); // the impact takes the place of the latencies
+        }
         lines.addAll(below);
         return lines;
     }
@@ -126,8 +134,19 @@ public record TextSummary(boolean colour) {
         };
     }
 
-    private static void latencies(
-            Map<String, ? extends Measurement> measurements, List<String> lines) {
+    private static void impact(Impact impact, List<String> lines) {
+        lines.addAll(ImpactWording.table(impact).lines(MAX_IMPACT, "report.html"));
+        lines.add("");
+    }
+
+    /// Where a recovery had to wait for the fault to end, its latency only repeats the scenario.
+    private static void latencies(Result result, List<String> lines) {
+        var measurements = new HashMap<>(result.measurements());
+        if (result.impact().stream()
+                .flatMap(impact -> impact.faults().stream())
+                .anyMatch(FaultImpact::repairAwaited)) {
+            measurements.remove("recovery.latency");
+        }
         boolean isEmpty = true;
         for (var name : LATENCIES) {
             if (measurements.get(name) instanceof Samples samples && samples.count() > 0) {

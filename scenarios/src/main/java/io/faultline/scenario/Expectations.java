@@ -32,6 +32,9 @@ public record Expectations(
                         byDefault = "1s")
                 Duration slo) {
 
+    /// The default of `slo`.
+    static final Duration DEFAULT_SLO = Duration.ofSeconds(1);
+
     /// Which promises a run must keep.
     public enum Promised {
         @Definition("those that the scenario names")

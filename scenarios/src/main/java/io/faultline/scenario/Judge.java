@@ -19,9 +19,11 @@ import io.faultline.report.diagnosis.Circumstances;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.History;
+import io.faultline.report.diagnosis.Outage;
 import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.goal.OwnGoal;
+import io.faultline.report.impact.Impact;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.invariant.Mandates;
 import io.faultline.report.invariant.OwnInvariant;
@@ -64,6 +66,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
 
     /// What a scenario forbids that forbids all that can be found.
     public static final String ANYTHING = "anything";
+
+    private static final String OUTAGE = new Outage().name();
 
     /// The names that scenarios may use for what this class can judge.
     public static final Vocabulary VOCABULARY =
@@ -165,6 +169,27 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 bound.toString(),
                 offered(),
                 wouldNotice());
+    }
+
+    /// What the faults cost the users, if the system is a model with shards.
+    Optional<Impact> impact(History history) {
+        return scenario.programs().isPresent()
+                ? Optional.empty()
+                : history.impact().impact(new FaultTargets(scenario));
+    }
+
+    /// What is wrong with a run. An outage is wrong only if there are clients to suffer from it, or
+    /// the scenario sets an objective or names it.
+    List<Finding> diagnose(History history, Optional<Impact> impact) {
+        var expect = scenario.expect();
+        boolean countsOutages =
+                impact.filter(it -> it.requests() > 0 || !it.slo().equals(Expectations.DEFAULT_SLO))
+                                .isPresent()
+                        || expect.never().contains(OUTAGE)
+                        || expect.sometimes().contains(OUTAGE);
+        return Diagnosis.of(history).stream()
+                .filter(finding -> countsOutages || !finding.is(OUTAGE))
+                .toList();
     }
 
     /// How much clients ask for.
@@ -456,10 +481,13 @@ public record Judge(Scenario scenario, Set<Integer> without) {
 
     /// Judges a run in which nothing may be found that the scenario does not accept.
     private List<Judgement> anything(Mandates mandates, Outcome outcome, List<Finding> findings) {
-        var found =
+        var all =
                 notNamed(mandates, outcome, findings).stream()
                         .flatMap(it -> it.forbidden().stream())
                         .toList();
+        // An outage is the symptom of whatever else was found, and that names the failure.
+        var causes = all.stream().filter(it -> !it.name().equals("never " + OUTAGE)).toList();
+        var found = causes.isEmpty() ? all : causes;
         return found.isEmpty()
                 ? List.of(
                         new Judgement(

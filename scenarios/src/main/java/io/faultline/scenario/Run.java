@@ -16,7 +16,6 @@ import io.faultline.report.TextSummary;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
-import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Threshold;
@@ -172,7 +171,8 @@ public record Run(Result result, Remains remains) {
         var mandates = judge.check(course);
         measuring.read();
         var measurements = measuring.found();
-        var findings = Diagnosis.of(history);
+        var impact = judge.impact(history);
+        var findings = judge.diagnose(history, impact);
         var judgements =
                 judge.judge(
                         trace,
@@ -202,7 +202,8 @@ public record Run(Result result, Remains remains) {
                         scenario.topology().places(),
                         remains.partings(),
                         options.replay(),
-                        options.version());
+                        options.version(),
+                        impact);
         return new Run(result, remains);
     }
 

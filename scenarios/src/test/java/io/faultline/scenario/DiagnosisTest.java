@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -445,7 +446,21 @@ class DiagnosisTest {
                         Set.of("slow"),
                         new Mutation("NetworkSettings", "waitAfter", new Calls("max", "min")),
                         whole(CUT_OFF),
-                        List.of("standstill")));
+                        List.of("standstill")),
+                mutant(
+                        new Mutation("cluster.Node", "repaired", new Returns(0)),
+                        ROLLING.replace("n0, n1, n2", "n0").replace("$takes", "1s")
+                                + "expect: { slo: 5s }\n",
+                        "abandoned",
+                        "outage"),
+                new Mutant(
+                        Set.of("no-progress"),
+                        new Mutation(
+                                "checkpoint.Checkpointer",
+                                "written",
+                                new Swaps(Opcode.IFNE, Opcode.IFEQ)),
+                        Catalogue.load().find("failures/checkpoint-timeout-fixed").text(),
+                        List.of()));
     }
 
     private static Mutant mutant(Mutation mutation, String scenario, String... trips) {
@@ -462,8 +477,12 @@ class DiagnosisTest {
     @ParameterizedTest
     @MethodSource("tried")
     void aMutantIsDiagnosedAndTheOriginalIsNot(Mutant mutant) throws ReflectiveOperationException {
-        assertThat(labels(mutant.scenario)).hasSameElementsAs(mutant.anyway);
+        // Clients suffer an outage from most faults; only its own mutant is about that.
+        Predicate<String> matters =
+                label -> !label.equals("outage") || mutant.trips.contains(label);
+        assertThat(labels(mutant.scenario)).filteredOn(matters).hasSameElementsAs(mutant.anyway);
         assertThat(labels(mutant.scenario, mutant.mutation))
+                .filteredOn(matters)
                 .filteredOn(label -> !label.endsWith("?") && !mutant.anyway.contains(label))
                 .hasSameElementsAs(mutant.trips);
     }

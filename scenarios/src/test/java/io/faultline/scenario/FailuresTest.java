@@ -150,6 +150,7 @@ class FailuresTest {
     private static List<String> found(String name) {
         return Run.of(parse(name, Map.of()), "", "").result().findings().stream()
                 .map(Finding::label)
+                .filter(label -> !label.equals("outage")) // the fault causes one in both twins
                 .toList();
     }
 

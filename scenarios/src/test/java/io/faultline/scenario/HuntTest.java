@@ -46,6 +46,7 @@ class HuntTest {
                     "hasty-upgrade",
                     "one-rack-holds-all",
                     "endless-checkpoint",
+                    "checkpoint-timeout",
                     "second-primary",
                     "stalled-leader",
                     "forgotten-votes");

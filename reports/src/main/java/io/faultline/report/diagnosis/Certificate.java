@@ -32,7 +32,10 @@ public sealed interface Certificate
                 Flapping.Losses,
                 Metastable.Slump,
                 Metastable.Storm,
-                Slow.Late {
+                Slow.Late,
+                NoProgress.Rollbacks,
+                NoProgress.Waiting,
+                Outage.Unavailable {
 
     /// One of the facts, for people.
     ///

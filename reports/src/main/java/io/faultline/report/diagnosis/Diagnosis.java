@@ -38,7 +38,9 @@ public sealed interface Diagnosis
                 Starvation,
                 Flapping,
                 Metastable,
-                Slow {
+                Slow,
+                NoProgress,
+                Outage {
 
     /// The name in files, such as `recovery-livelock`.
     default String name() {

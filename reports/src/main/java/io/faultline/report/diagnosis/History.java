@@ -5,6 +5,7 @@ import io.faultline.report.Quantity;
 import io.faultline.report.Throughput;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
+import io.faultline.report.impact.ImpactReader;
 
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public final class History {
     private final Circumstances circumstances;
     private LastFault lastFault;
     private List<Stretch> stretches;
+    private ImpactReader impact;
     private Supplier<Service> service;
     private Supplier<Optional<Throughput>> throughput;
 
@@ -41,6 +43,22 @@ public final class History {
             service = Service.in(course, circumstances.slo(), circumstances.end());
         }
         throughput = Throughput.in(course, circumstances.offered(), circumstances.end());
+        impact = impactIn(course);
+    }
+
+    private ImpactReader impactIn(Course course) {
+        return new ImpactReader(
+                course, circumstances.slo(), circumstances.bound(), circumstances.end());
+    }
+
+    /// What the faults cost the users.
+    public ImpactReader impact() {
+        if (impact == null) {
+            var course = new Course(trace);
+            impact = impactIn(course);
+            course.read();
+        }
+        return impact;
     }
 
     /// The trace as the controller in charge sees the run.

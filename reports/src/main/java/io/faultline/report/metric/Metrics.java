@@ -129,7 +129,9 @@ public enum Metrics implements Metric {
             latency(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::recurrence).undrawn()),
     RECOVERY_LATENCY(
             "from FAILED to HEALTHY, by a recovery or an operator, with all waits, pauses and"
-                + " failed attempts; without partitions that are still failed when the run ends",
+                + " failed attempts; without partitions that are still failed when the run ends. It"
+                + " includes any wait for the fault to end, so it is not the time until service is"
+                + " back",
             latency(Tag.and(OF_FAULT, PHASE, HEALING, BY), Recovering::latency)),
     LOCK_WAIT(
             "from when a recovery is admitted until it gets its permit; without those that give up"

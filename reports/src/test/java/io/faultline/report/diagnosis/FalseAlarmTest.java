@@ -12,6 +12,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.observation.JobObserved.JobStranded;
 import io.faultline.model.observation.MemberObserved.Reaction;
 import io.faultline.model.observation.MemberObserved.SelfStopCause;
 import io.faultline.model.observation.MemberObserved.SelfStopped;
@@ -108,7 +109,7 @@ class FalseAlarmTest {
         for (double now = 510; now < Story.END; now += 10) {
             story.at(now, new OperationRejected(p(1)));
         }
-        assertThat(story.labels()).isEmpty();
+        assertThat(story.labels()).containsExactly("outage");
     }
 
     /// Whoever never finds anything may be switched off: each diagnosis finds its own here.
@@ -204,6 +205,8 @@ class FalseAlarmTest {
         traces.put("flapping", flapping.trace());
         traces.put("metastable", less.trace());
         traces.put("slow", slow.trace());
+        traces.put("no-progress", Story.of(3).at(100, new JobStranded("render")).trace());
+        traces.put("outage", traces.get("abandoned"));
         return traces;
     }
 

@@ -15,6 +15,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -115,6 +116,7 @@ public record Fields(SequencedMap<String, Object> values) {
                     Math.toIntExact(number);
             case Long number when type == double.class || type == Double.class ->
                     number.doubleValue();
+            case Long nanos when type == Duration.class -> Duration.ofNanos(nanos);
             case Long nanos when type == SimTime.class -> new SimTime(nanos);
             case String name when type == PartitionId.class ->
                     new PartitionId(Integer.parseInt(name.substring(1)));

@@ -7,6 +7,7 @@ import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.report.Printable;
 import io.faultline.report.Quantity;
 import io.faultline.report.RecordJson;
+import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Frequency;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Most;
@@ -54,6 +55,7 @@ import java.util.zip.InflaterInputStream;
 /// @param vacuous whether nothing is open but what the run did not exercise
 /// @param twice whether it was run twice and compared
 /// @param assertions which assertions that are left to a search it satisfied
+/// @param impact what its faults cost; empty without shards, and in runs of earlier releases
 public record RunRecord(
         int cell,
         long seed,
@@ -70,7 +72,8 @@ public record RunRecord(
         SequencedMap<String, Measurement> measurements,
         boolean vacuous,
         boolean twice,
-        SearchAssertions assertions) {
+        SearchAssertions assertions,
+        Optional<Impact> impact) {
 
     /// Goes up when a reader of a record could break.
     public static final int SCHEMA_VERSION = 1;
@@ -129,7 +132,8 @@ public record RunRecord(
                 result.measurements(),
                 run.failure().isEmpty() && result.verdict().isVacuous(),
                 task.twice(),
-                SearchAssertions.NONE);
+                SearchAssertions.NONE,
+                result.impact());
     }
 
     /// What is kept of a run of which nothing is left, since it could not be prepared or judged.
@@ -183,7 +187,8 @@ public record RunRecord(
                 new LinkedHashMap<>(),
                 false,
                 task.twice(),
-                SearchAssertions.NONE);
+                SearchAssertions.NONE,
+                Optional.empty());
     }
 
     /// This record, unless a second run of the same went differently: then one that says so.
@@ -279,7 +284,8 @@ public record RunRecord(
             SequencedMap<String, Object> measurements,
             boolean vacuous,
             boolean twice,
-            Optional<SortedMap<String, Long>> assertions) {}
+            Optional<SortedMap<String, Long>> assertions,
+            Optional<Impact> impact) {}
 
     /// The record as a line of JSON, without the end of the line.
     public String toJson() {
@@ -305,7 +311,8 @@ public record RunRecord(
                         written,
                         vacuous,
                         twice,
-                        Optional.of(assertions.runs()).filter(it -> !it.isEmpty())));
+                        Optional.of(assertions.runs()).filter(it -> !it.isEmpty()),
+                        impact));
     }
 
     private static Object written(Measurement measurement) {
@@ -369,7 +376,8 @@ public record RunRecord(
                 measurements,
                 line.vacuous,
                 line.twice,
-                line.assertions.map(SearchAssertions::new).orElse(SearchAssertions.NONE));
+                line.assertions.map(SearchAssertions::new).orElse(SearchAssertions.NONE),
+                line.impact);
     }
 
     private static Measurement measurement(Object value) {

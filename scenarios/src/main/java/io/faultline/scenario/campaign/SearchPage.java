@@ -47,10 +47,14 @@ record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> h
                 words ->
                         Banner.unfinished("search", report.plan().scenario().name(), words)
                                 .write(counts(), html),
-                () -> {
-                    banner(html);
-                    facts(html);
-                });
+                () -> banner(html));
+        report.summary()
+                .impact()
+                .table(report.summary().runs())
+                .ifPresent(table -> table.write(html));
+        if (howFar.isEmpty()) {
+            facts(html);
+        }
         groups(html);
         assertions(html);
         found(html);

@@ -46,6 +46,7 @@ public record SearchReport(
     static final String SHRUNK = "shrunk";
 
     private static final int BROKEN_OFF = 100;
+    private static final int MOST_FAULTS = 8;
 
     /// That the seeds of a search make no difference.
     private static final String ONE_RUN =
@@ -164,6 +165,7 @@ public record SearchReport(
                 .with("passed", summary.exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
                 .with("exitCode", summary.exitCode())
                 .with("runs", runs)
+                .with("impact", summary.impact().json())
                 .with("groups", groups().stream().map(it -> json(it.getKey(), it.getValue())))
                 .with("found", found().stream().map(it -> json(it.getKey(), it.getValue())))
                 .with("assertions", summary.assertions().json())
@@ -214,6 +216,12 @@ public record SearchReport(
         var lines = new ArrayList<String>();
         lines.add(headline().word() + "  " + headline().rest());
         lines.add("");
+        summary.impact()
+                .table(summary.runs())
+                .ifPresent(table -> {
+                    lines.addAll(table.lines(MOST_FAULTS, "summary.html"));
+                    lines.add("");
+                });
         lines.add("seeds          " + seeds());
         lines.add(
                 "runs           %s clean, %s failed, %s inconclusive"

@@ -1,6 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.model.Kind;
+import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.FileText;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedCollection;
 import java.util.SequencedMap;
@@ -104,6 +106,7 @@ public final class StoredRuns {
     /// @param signature what went wrong; empty if nothing did
     /// @param findings what was found by the judgements that did not hold, by name
     /// @param numbers by the position of their names; not a number where it has none
+    /// @param impact what its faults cost, if it recorded that
     public record Row(
             long seed,
             Answer answer,
@@ -111,7 +114,8 @@ public final class StoredRuns {
             String signature,
             String fingerprint,
             SequencedMap<String, String> findings,
-            double[] numbers) {
+            double[] numbers,
+            Optional<Impact> impact) {
 
         /// Whether it ended neither well nor without a conclusion.
         public boolean isFailure() {
@@ -244,7 +248,9 @@ public final class StoredRuns {
                                     : Kind.name(answer) + ": " + String.join(", ", guilty),
                             fields.text("fingerprint"),
                             findings,
-                            runs.numbers(numbers));
+                            runs.numbers(numbers),
+                            Optional.ofNullable((Fields) fields.values().get("impact"))
+                                    .map(it -> it.as(Impact.class)));
             var scenario = file.resolveSibling(CampaignFolder.Kind.SEARCH.plan());
             boolean isOurs = file.getFileName().toString().equals(Recorded.RESULT);
             var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
@@ -352,7 +358,8 @@ public final class StoredRuns {
                 record.signature().text(),
                 record.fingerprint(),
                 record.findings(),
-                numbers(SweepCells.numbers(record, statistics)));
+                numbers(SweepCells.numbers(record, statistics)),
+                record.impact());
     }
 
     private static StoredRuns ofSweep(Path path, Path file, Predicate<String> wanted)
@@ -388,7 +395,8 @@ public final class StoredRuns {
                 run.text("signature"),
                 run.text("fingerprint"),
                 new LinkedHashMap<>(),
-                numbers(numbers));
+                numbers(numbers),
+                Optional.empty());
     }
 
     private double[] numbers(SequencedMap<String, Double> found) {

@@ -1,6 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.model.Changed;
+import io.faultline.report.ImpactDistribution;
 import io.faultline.report.metric.Measurement;
 
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 /// @param twice how many runs were made twice and compared
 /// @param fingerprints those of the runs, of which two say that not all are alike; no more are kept
 /// @param assertions how many runs satisfied the assertions that are left to a search
+/// @param impact what the faults cost, in the runs that recorded it
 public record Summary(
         SortedMap<Integer, Long> exitCodes,
         SortedMap<String, Group> groups,
@@ -40,7 +42,8 @@ public record Summary(
         long vacuous,
         long twice,
         SortedSet<String> fingerprints,
-        SearchAssertions assertions) {
+        SearchAssertions assertions,
+        ImpactDistribution impact) {
 
     private static final int MOST_FINGERPRINTS = 2;
 
@@ -56,7 +59,8 @@ public record Summary(
                     0,
                     0,
                     new TreeSet<>(),
-                    SearchAssertions.NONE);
+                    SearchAssertions.NONE,
+                    ImpactDistribution.EMPTY);
 
     /// Runs with one signature.
     ///
@@ -138,7 +142,10 @@ public record Summary(
                 record.vacuous() ? 1 : 0,
                 record.twice() ? 1 : 0,
                 new TreeSet<>(Set.of(record.fingerprint())),
-                record.assertions());
+                record.assertions(),
+                record.impact()
+                        .map(it -> ImpactDistribution.of(record.seed(), it))
+                        .orElse(ImpactDistribution.EMPTY));
     }
 
     /// The summary of the runs of both.
@@ -159,7 +166,8 @@ public record Summary(
                 vacuous + other.vacuous,
                 twice + other.twice,
                 both(fingerprints, other.fingerprints),
-                assertions.merge(other.assertions));
+                assertions.merge(other.assertions),
+                ImpactDistribution.merge(List.of(impact, other.impact)));
     }
 
     private static SortedSet<String> both(SortedSet<String> some, SortedSet<String> others) {
@@ -181,7 +189,14 @@ public record Summary(
     /// The same, but nothing is known of what metrics found.
     Summary withoutMeasurements() {
         var nothing = new LinkedHashMap<>();
-        return Changed.in(this, "measurements", nothing, "spreads", nothing);
+        return Changed.in(
+                this,
+                "measurements",
+                nothing,
+                "spreads",
+                nothing,
+                "impact",
+                ImpactDistribution.EMPTY);
     }
 
     /// The same with what metrics found in further runs that are counted already.
@@ -193,7 +208,9 @@ public record Summary(
                 "measurements",
                 merged(all, Summary::measurements, Measurement::merge),
                 "spreads",
-                merged(all, Summary::spreads, Spread::merge));
+                merged(all, Summary::spreads, Spread::merge),
+                "impact",
+                ImpactDistribution.merge(all.stream().map(Summary::impact).toList()));
     }
 
     private static <T> SequencedMap<String, T> merged(

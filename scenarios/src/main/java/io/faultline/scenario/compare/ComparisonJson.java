@@ -19,6 +19,7 @@ final class ComparisonJson {
 
     static String of(Comparison comparison, String version) {
         var pairing = comparison.pairing();
+        var impact = new ImpactComparison(pairing);
         var compared =
                 new JsonObject()
                         .with("pairs", pairing.pairs().size())
@@ -45,8 +46,10 @@ final class ComparisonJson {
                 .with("version", version)
                 .with("outcome", comparison.outcome())
                 .with("exitCode", comparison.exitCode())
-                .with("base", json(pairing.before()))
-                .with("new", json(pairing.after()))
+                .with(
+                        "base",
+                        json(pairing.before()).with("impact", impact.json(Pairing.Pair::before)))
+                .with("new", json(pairing.after()).with("impact", impact.json(Pairing.Pair::after)))
                 .with("compared", compared)
                 .with("notes", comparison.leftOut())
                 .with("settings", comparison.settings().stream().map(ComparisonJson::json))

@@ -68,6 +68,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
 
     private void fill(Optional<SharedClock> timelines, Html html) {
         banner(html);
+        new ImpactComparison(comparison.pairing()).table().ifPresent(table -> table.write(html));
         html.raw("<div class=\"pair\">");
         side("Base", comparison.pairing().before(), html);
         side("New", comparison.pairing().after(), html);

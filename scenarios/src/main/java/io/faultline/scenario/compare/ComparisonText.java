@@ -29,6 +29,12 @@ record ComparisonText(Comparison comparison) {
         var lines = new ArrayList<String>();
         lines.add(headline());
         lines.add("");
+        new ImpactComparison(comparison.pairing())
+                .table()
+                .ifPresent(table -> {
+                    lines.addAll(table.lines(MOST_FIGURES, "--json and --page"));
+                    lines.add("");
+                });
         lines.add(row("base", runs(comparison.pairing().before())));
         lines.add(row("new", runs(comparison.pairing().after())));
         lines.add(row("compared", compared()));

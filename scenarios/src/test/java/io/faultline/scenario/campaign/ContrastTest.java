@@ -150,6 +150,8 @@ class ContrastTest {
                 Coverage.NONE,
                 measured,
                 false,
-                false);
+                false,
+                SearchAssertions.NONE,
+                Optional.empty());
     }
 }

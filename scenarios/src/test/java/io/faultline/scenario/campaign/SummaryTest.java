@@ -182,6 +182,8 @@ class SummaryTest {
                 new Coverage(coverage),
                 measurements,
                 code == 2 && random.nextBoolean(),
-                random.nextBoolean());
+                random.nextBoolean(),
+                SearchAssertions.NONE,
+                Optional.empty());
     }
 }

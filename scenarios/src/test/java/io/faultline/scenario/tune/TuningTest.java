@@ -10,6 +10,7 @@ import io.faultline.report.metric.Tally;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.campaign.Coverage;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.SearchAssertions;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.campaign.Sweep;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -128,7 +130,9 @@ class TuningTest {
                 new Coverage(new TreeMap<>()),
                 new LinkedHashMap<>(found),
                 false,
-                false);
+                false,
+                new SearchAssertions(new TreeMap<>()),
+                Optional.empty());
     }
 
     static IntStream stalls() {

@@ -1,0 +1,179 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Definition;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.CheckpointObserved.CheckpointWritten;
+import io.faultline.model.observation.CheckpointObserved.StateRestored;
+import io.faultline.model.observation.JobObserved.JobStarted;
+import io.faultline.model.observation.JobObserved.JobStranded;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.report.Quantity;
+import io.faultline.report.verdict.OfTruth;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// A job keeps none of its work: its shard returns to the same checkpoint again and again until the
+/// run ends, or no shard is left that could run it.
+@Definition(
+        "a job makes no progress until the run ends\n"
+            + "a shard returns to the same checkpoint at least three times in a row, writes no"
+            + " checkpoint afterwards, and the run ends within twice the longest time between two"
+            + " returns. Or no shard can run a job for longer than `expect.slo`, until the end")
+public record NoProgress() implements Diagnosis, OfTruth {
+
+    private static final int RETURNS = 3;
+
+    /// The returns of one shard to the same checkpoint.
+    ///
+    /// @param returns their entries, in order
+    /// @param selfSustained whether the last three of them followed the last injection of a fault
+    public record Rollbacks(List<Integer> returns, boolean selfSustained) implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            return loops(trace).stream().map(NoProgress::indices).anyMatch(returns::equals);
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return returns.stream().map(at -> new Fact(at, "its work is undone")).toList();
+        }
+    }
+
+    /// A job that waits for a shard when the run ends.
+    ///
+    /// @param stranded the entry since which it waits
+    public record Waiting(int stranded) implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            return indices(waiting(trace)).contains(stranded);
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return List.of(new Fact(stranded, "no shard runs it from here on"));
+        }
+    }
+
+    /// A loop that needs no fault to continue will not end.
+    @Override
+    public Optional<String> grave(Finding finding) {
+        return finding.certificate() instanceof Rollbacks loop && loop.selfSustained
+                ? Optional.of("a job never makes progress")
+                : Optional.empty();
+    }
+
+    @Override
+    public List<Finding> find(History history) {
+        var trace = history.trace();
+        var end = history.circumstances().end();
+        var findings = new ArrayList<Finding>();
+        var loops = loops(trace).stream().filter(loop -> continues(loop, end)).toList();
+        int lastFault = loops.isEmpty() ? -1 : lastFault(trace);
+        loops.forEach(loop -> findings.add(finding(loop, lastFault, end)));
+        for (var since : waiting(trace)) {
+            var waited = end.since(since.time());
+            if (waited.compareTo(history.circumstances().slo()) > 0) {
+                var sentence =
+                        "no shard ran job %s in the last %s of the run"
+                                .formatted(
+                                        ((JobStranded) since.what()).job(),
+                                        Quantity.time(waited.toNanos()));
+                int at = since.index();
+                findings.add(new Finding(name(), since.time(), end, at, sentence, new Waiting(at)));
+            }
+        }
+        findings.sort(Comparator.comparing(Finding::from).thenComparing(Finding::witness));
+        return findings;
+    }
+
+    private static int lastFault(Trace trace) {
+        int last = -1;
+        for (var entry : trace.only(FaultInjected.class)) {
+            last = entry.index();
+        }
+        return last;
+    }
+
+    private Finding finding(List<Trace.Entry> loop, int lastFault, SimTime end) {
+        var first = loop.getFirst();
+        var state = (StateRestored) first.what();
+        return new Finding(
+                name(),
+                first.time(),
+                end,
+                first.index(),
+                "%s %s %s times, and kept none of its work"
+                        .formatted(
+                                state.partition(),
+                                state.number() == 0
+                                        ? "restarted from scratch"
+                                        : "restarted from the same checkpoint",
+                                Quantity.count(loop.size())),
+                new Rollbacks(indices(loop), loop.get(loop.size() - RETURNS).index() > lastFault));
+    }
+
+    private static boolean continues(List<Trace.Entry> loop, SimTime end) {
+        var longest = Duration.ZERO;
+        for (int i = 1; i < loop.size(); i++) {
+            var gap = loop.get(i).time().since(loop.get(i - 1).time());
+            longest = gap.compareTo(longest) > 0 ? gap : longest;
+        }
+        return end.since(loop.getLast().time()).compareTo(longest.multipliedBy(2)) <= 0;
+    }
+
+    /// For each shard, its last returns to one checkpoint, unless it has written one since.
+    private static Collection<List<Trace.Entry>> loops(Trace trace) {
+        var loops = new TreeMap<PartitionId, List<Trace.Entry>>();
+        if (!trace.has(StateRestored.class)) {
+            return loops.values();
+        }
+        var written = new TreeMap<PartitionId, Integer>();
+        for (var entry : trace.only(StateRestored.class, CheckpointWritten.class)) {
+            if (entry.what() instanceof StateRestored state) {
+                var loop = loops.computeIfAbsent(state.partition(), _ -> new ArrayList<>());
+                if (!loop.isEmpty()
+                        && ((StateRestored) loop.getLast().what()).number() != state.number()) {
+                    loop.clear();
+                }
+                loop.add(entry);
+            } else {
+                written.put(((CheckpointWritten) entry.what()).partition(), entry.index());
+            }
+        }
+        loops.entrySet()
+                .removeIf(it ->
+                        it.getValue().size() < RETURNS
+                                || written.getOrDefault(it.getKey(), -1)
+                                        > it.getValue().getLast().index());
+        return loops.values();
+    }
+
+    /// The entries since which jobs wait for a shard at the end of a trace.
+    private static Collection<Trace.Entry> waiting(Trace trace) {
+        var waiting = new TreeMap<String, Trace.Entry>();
+        if (trace.has(JobStranded.class)) {
+            for (var entry : trace.only(JobStranded.class, JobStarted.class)) {
+                if (entry.what() instanceof JobStranded(var job)) {
+                    waiting.putIfAbsent(job, entry);
+                } else {
+                    waiting.remove(((JobStarted) entry.what()).job());
+                }
+            }
+        }
+        return waiting.values();
+    }
+
+    private static List<Integer> indices(Collection<Trace.Entry> entries) {
+        return entries.stream().map(Trace.Entry::index).toList();
+    }
+}

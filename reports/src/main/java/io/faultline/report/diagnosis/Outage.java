@@ -1,0 +1,107 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Definition;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.report.NameRanges;
+import io.faultline.report.Overlaps;
+import io.faultline.report.Quantity;
+import io.faultline.report.Ranks;
+import io.faultline.report.course.Authority;
+import io.faultline.report.course.Course;
+import io.faultline.report.impact.ImpactReader;
+import io.faultline.report.impact.LongOutage;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+
+/// Shards were unavailable for longer than `expect.slo`, whether or not a fault hit them. Outages
+/// that overlap in time are one finding.
+@Definition(
+        "a shard is unavailable for longer than `expect.slo`\n"
+            + "the data of a shard is not served for longer than `expect.slo`, whether or not a"
+            + " fault hit that shard. A pause for the recovery of others alone is a `standstill`."
+            + " Without clients it is found only if the scenario names it or changes `slo`")
+public record Outage() implements Diagnosis {
+
+    private static final int MOST_NAMES = 4;
+
+    /// The shards that were unavailable.
+    ///
+    /// @param outages in order of time
+    /// @param slo the longest acceptable outage
+    /// @param end when the run ended
+    public record Unavailable(List<LongOutage> outages, Duration slo, SimTime end)
+            implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            return !outages.isEmpty() && new HashSet<>(in(trace, slo, end)).containsAll(outages);
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return outages.stream()
+                    .map(LongOutage::entry)
+                    .distinct()
+                    .sorted()
+                    .map(entry -> new Fact(entry, "an outage begins"))
+                    .toList();
+        }
+
+        @Override
+        public List<String> inShort(Trace trace) {
+            return List.of("unavailable: " + Ranks.inWords(shards()));
+        }
+
+        private List<PartitionId> shards() {
+            return outages.stream().map(LongOutage::shard).distinct().sorted().toList();
+        }
+    }
+
+    private static List<LongOutage> in(Trace trace, Duration slo, SimTime end) {
+        var course = new Course(Authority.inCharge(trace));
+        var reader = new ImpactReader(course, slo, Duration.ZERO, end);
+        course.read();
+        return reader.longOutages();
+    }
+
+    @Override
+    public List<Finding> find(History history) {
+        var known = history.circumstances();
+        return Overlaps.of(history.impact().longOutages(), LongOutage::from, LongOutage::to)
+                .stream()
+                .map(all -> finding(new Unavailable(List.copyOf(all), known.slo(), known.end())))
+                .toList();
+    }
+
+    private Finding finding(Unavailable certificate) {
+        var all = certificate.outages;
+        var lengths = all.stream().map(it -> it.to().since(it.from())).toList();
+        var longest = Collections.max(lengths);
+        var shards = certificate.shards().stream().map(PartitionId::toString).toList();
+        long failed = all.stream().mapToLong(LongOutage::failedRequests).sum();
+        return new Finding(
+                name(),
+                all.getFirst().from(),
+                Collections.max(all, Comparator.comparing(LongOutage::to)).to(),
+                all.getFirst().entry(),
+                "%s unavailable for %s%s%s; slo is %s"
+                        .formatted(
+                                shards.size() > MOST_NAMES
+                                        ? Quantity.count(shards.size(), "shard") + " were"
+                                        : NameRanges.of(shards, MOST_NAMES)
+                                                + (shards.size() == 1 ? " was" : " were"),
+                                longest.equals(Collections.min(lengths)) ? "" : "up to ",
+                                Quantity.time(longest.toNanos()),
+                                failed == 0
+                                        ? ""
+                                        : ", and " + Quantity.count(failed, "request") + " failed",
+                                Quantity.time(certificate.slo.toNanos())),
+                certificate);
+    }
+}

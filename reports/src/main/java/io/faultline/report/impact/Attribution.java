@@ -1,0 +1,152 @@
+package io.faultline.report.impact;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.MemberObserved.SelfStopped;
+import io.faultline.model.observation.Observed.ActionTaken;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.PhaseEntered;
+import io.faultline.model.observation.Observed.Traffic;
+import io.faultline.report.course.Aside;
+import io.faultline.report.course.Course;
+import io.faultline.report.course.Strike;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Decides which fault is charged with a harm. docs/impact.md states the rules.
+final class Attribution {
+
+    /// Stands for no fault.
+    final Injection none = new Injection(Injection.NO_FAULT, FaultImpact.NO_FAULT, 0, List.of());
+
+    private final Course course;
+    private final long aftermath;
+    private final SortedMap<Integer, List<Injection>> byFault = new TreeMap<>();
+    private final Map<Strike, Injection> byStrike = new HashMap<>(); // never iterated
+    private final Set<Injection> inForce = new LinkedHashSet<>();
+    private final SortedMap<Integer, Injection> lastEffective = new TreeMap<>();
+    // By entry index, so that the causal chain of a flapping node is walked only once.
+    private final Map<Integer, Optional<Injection>> causes = new HashMap<>();
+
+    /// @param aftermath for how long after its last effect a fault can still be charged
+    Attribution(Course course, Duration aftermath) {
+        this.course = course;
+        this.aftermath = aftermath.toNanos();
+        course.on(FaultInjected.class).then(this::injected);
+        course.on(FaultTookEffect.class)
+                .then((at, it) ->
+                        of(Strike.of(it))
+                                .ifPresent(injection -> {
+                                    injection.tookEffect = true;
+                                    injection.lastActive = at.time().nanos();
+                                    lastEffective.put(it.fault(), injection);
+                                }));
+        course.on(FaultHealed.class)
+                .then((at, it) ->
+                        of(Strike.of(it))
+                                .ifPresent(injection -> {
+                                    injection.ended = at.time().nanos();
+                                    injection.lastActive = injection.ended;
+                                    inForce.remove(injection);
+                                }));
+    }
+
+    private void injected(Trace.Entry at, FaultInjected fault) {
+        var injection =
+                new Injection(fault.fault(), fault.kind(), at.time().nanos(), fault.targets());
+        byFault.computeIfAbsent(fault.fault(), _ -> new ArrayList<>()).add(injection);
+        byStrike.put(Strike.of(fault), injection);
+        inForce.add(injection);
+    }
+
+    Optional<Injection> of(Strike strike) {
+        return Optional.ofNullable(byStrike.get(strike));
+    }
+
+    /// The injections of each fault, in the order of the scenario.
+    Collection<List<Injection>> faults() {
+        return byFault.values();
+    }
+
+    /// The fault that directly caused a change of a node. Empty if a recovery, an operator or the
+    /// node itself did.
+    Optional<Injection> cause(Trace.Entry change) {
+        var cause = walk(change);
+        causes.put(change.index(), cause);
+        return cause;
+    }
+
+    private Optional<Injection> walk(Trace.Entry change) {
+        var at = change;
+        while (!causes.containsKey(at.index())) {
+            switch (Aside.open(at.what())) {
+                case FaultInjected fault -> {
+                    return of(Strike.of(fault));
+                }
+                case FaultHealed fault -> {
+                    return of(Strike.of(fault));
+                }
+                case PhaseEntered _, ActionTaken _, SelfStopped _, Traffic _ -> {
+                    return Optional.empty();
+                }
+                default -> {
+                    if (at.cause() == Trace.NO_CAUSE) {
+                        return Optional.empty();
+                    }
+                    at = course.trace().get(at.cause());
+                }
+            }
+        }
+        return causes.get(at.index());
+    }
+
+    /// The fault that keeps a shard down after the one that took it down has ended.
+    Optional<Injection> successor(PartitionId shard) {
+        return inForce.stream()
+                .filter(it -> it.tookEffect && it.targets(shard))
+                .min(
+                        Comparator.comparing((Injection it) -> !it.takesShardsDown)
+                                .thenComparing(it -> it.takesShardsDown && it.shardsDown == 0));
+    }
+
+    /// The fault to charge with harm to a shard that no fault has taken down: the latest one that
+    /// is degrading the shard, or else the [#latest].
+    Injection suspect(PartitionId shard, long now) {
+        Injection found = null;
+        for (var it : lastEffective.values()) {
+            if (it.isInForce()
+                    && !it.takesShardsDown
+                    && it.targets(shard)
+                    && (found == null || it.began >= found.began)) {
+                found = it;
+            }
+        }
+        return found == null ? latest(now) : found;
+    }
+
+    /// The fault that acted last, unless it has been over for too long.
+    Injection latest(long now) {
+        var found = none;
+        for (var it : lastEffective.values()) {
+            boolean isActing = it.isInForce() && (!it.takesShardsDown || it.shardsDown > 0);
+            if ((isActing || now - it.lastActive <= aftermath)
+                    && (found == none || it.lastActive >= found.lastActive)) {
+                found = it;
+            }
+        }
+        return found;
+    }
+}

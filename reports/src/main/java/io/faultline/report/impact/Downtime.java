@@ -1,0 +1,98 @@
+package io.faultline.report.impact;
+
+import static io.faultline.report.impact.Injection.NOT_YET;
+
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.report.impact.Injection.Period;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// One uninterrupted outage of a shard while it is being read. Times are in nanoseconds.
+final class Downtime {
+
+    final long from;
+    final int entry;
+    long to;
+
+    /// When the shard was seen to serve again.
+    long confirmed = NOT_YET;
+
+    /// When the fault let the shard return.
+    long lifted = NOT_YET;
+
+    /// Whether it is certain that clients could not be served. A shard that is only cut off from
+    /// the coordinator, or was only told to pause, may still serve them.
+    boolean isCertain;
+
+    /// Whether a pause for the recovery of other shards is its only reason.
+    boolean isStandstill = true;
+
+    /// Whether the shard served a client meanwhile.
+    boolean wasServed;
+
+    /// Whether the other replicas of its keys served clients meanwhile.
+    boolean isMasked;
+
+    /// Whether a request for a replicated key failed meanwhile.
+    boolean isKeyFailed;
+
+    long failedRequests;
+
+    private final List<Share> shares = new ArrayList<>(1);
+
+    /// The part of an outage that is charged to one fault, up to the next part.
+    private record Share(Injection fault, long from) {}
+
+    Downtime(long from, int entry, Injection fault) {
+        this.from = from;
+        this.to = from;
+        this.entry = entry;
+        shares.add(new Share(fault, from));
+    }
+
+    Injection fault() {
+        return shares.getLast().fault;
+    }
+
+    /// Charges the rest to another fault.
+    void handOver(Injection fault, long now) {
+        if (!fault.equals(fault())) {
+            shares.add(new Share(fault, now));
+            lifted = NOT_YET;
+        }
+    }
+
+    /// Whether clients contradict it: some were served, and none failed.
+    boolean isRefuted() {
+        return failedRequests == 0 && (!isCertain && wasServed || isMasked && !isKeyFailed);
+    }
+
+    /// Charges each fault with its part.
+    void charge(PartitionId shard) {
+        for (int i = 0; i < shares.size(); i++) {
+            var share = shares.get(i);
+            var period =
+                    i + 1 < shares.size()
+                            ? new Period(
+                                    share.from,
+                                    shares.get(i + 1).from,
+                                    ServiceBack.OVERLAPPED,
+                                    NOT_YET)
+                            : last(share);
+            if (period.to() > period.from()) {
+                share.fault.charge(shard, period);
+            }
+        }
+    }
+
+    private Period last(Share share) {
+        if (confirmed == NOT_YET) {
+            return new Period(share.from, to, ServiceBack.NEVER, NOT_YET);
+        }
+        long ended = share.fault.ended;
+        long since = lifted == NOT_YET && ended > share.from && ended <= confirmed ? ended : lifted;
+        var end = since == NOT_YET ? ServiceBack.RECOVERED : ServiceBack.FAULT_ENDED;
+        return new Period(share.from, to, end, since);
+    }
+}

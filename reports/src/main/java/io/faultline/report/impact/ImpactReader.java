@@ -1,0 +1,99 @@
+package io.faultline.report.impact;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.report.course.Course;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Computes the [Impact] of a run in the pass over its trace that metrics share.
+public final class ImpactReader {
+
+    private final Duration slo;
+    private final long end;
+    private final Attribution attribution;
+    private final Outages outages;
+    private final ShardStates states;
+    private final Requests requests;
+    private final Detections detections;
+    private boolean isFinished;
+    private Optional<Duration> leaderless = Optional.empty();
+
+    /// Names what a fault hit.
+    @FunctionalInterface
+    public interface Targets {
+        /// @param fault its position in the scenario, from 0
+        /// @param nodes the nodes of the shards that it targeted, in the order of their shards
+        String name(int fault, List<NodeId> nodes);
+    }
+
+    /// @param course a finished run, which must be read before any result is asked for
+    /// @param slo the longest acceptable outage
+    /// @param aftermath for how long after its last effect a fault can still be charged with harm
+    /// @param end when the run ended
+    public ImpactReader(Course course, Duration slo, Duration aftermath, SimTime end) {
+        this.slo = slo;
+        this.end = end.nanos();
+        attribution = new Attribution(course, aftermath);
+        outages = new Outages(slo);
+        states = new ShardStates(course, attribution, outages);
+        requests = new Requests(course, states, attribution, outages, slo);
+        detections = new Detections(course, states, attribution);
+        new Losses(states, attribution).follow(course);
+    }
+
+    private void finish() {
+        if (!isFinished) {
+            isFinished = true;
+            leaderless = detections.finish(end);
+            states.all().forEach(shard -> outages.finish(shard, end));
+        }
+    }
+
+    /// The outages longer than `slo`, in order of time. Pauses of healthy shards for the recovery
+    /// of others are left out: they are a `standstill`.
+    public List<LongOutage> longOutages() {
+        finish();
+        return outages.tooLong();
+    }
+
+    /// The impact; empty if the system has no shards.
+    public Optional<Impact> impact(Targets targets) {
+        if (states.all().isEmpty()) {
+            return Optional.empty();
+        }
+        finish();
+        var rows = new ArrayList<FaultImpact>();
+        for (var all : attribution.faults()) {
+            rows.add(Injection.row(all, targets.name(all.getFirst().fault, nodes(all))));
+        }
+        if (attribution.none.didHarm()) {
+            rows.add(Injection.row(List.of(attribution.none), ""));
+        }
+        return Optional.of(
+                new Impact(
+                        states.all().size(),
+                        slo,
+                        outages.availability(states.all().size(), end),
+                        outages.longest(),
+                        requests.all(),
+                        requests.failed(),
+                        leaderless,
+                        rows.stream().map(FaultImpact::lost).reduce(DataLoss.NONE, DataLoss::and),
+                        rows));
+    }
+
+    private List<NodeId> nodes(List<Injection> injections) {
+        return injections.stream()
+                .flatMap(injection -> injection.targets.stream())
+                .distinct()
+                .sorted()
+                .flatMap(id -> states.of(id).stream())
+                .map(shard -> shard.node)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,110 @@
+package io.faultline.report.impact;
+
+import static io.faultline.report.impact.Injection.NOT_YET;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Opens and closes the outages of shards, and adds them up. Only the latest outage of each shard
+/// and those longer than `slo` are kept.
+final class Outages {
+
+    private final long slo;
+    private final List<LongOutage> tooLong = new ArrayList<>();
+    private long lastOpened = NOT_YET;
+    private long longest;
+    private double shardNanos;
+
+    Outages(Duration slo) {
+        this.slo = slo.toNanos();
+    }
+
+    /// A shard becomes unavailable. If its requests were already failing, that outage continues.
+    void open(Shard shard, Trace.Entry at, Injection fault) {
+        long now = at.time().nanos();
+        if (shard.outage != null && shard.outage.confirmed == NOT_YET) {
+            shard.outage.handOver(fault, now);
+        } else {
+            replace(shard, new Downtime(now, at.index(), fault));
+        }
+        lastOpened = now;
+        shard.isUnavailable = true;
+        shard.streak = 0;
+    }
+
+    /// A shard is available again, or others serve its data.
+    void close(Shard shard, long now) {
+        shard.isUnavailable = false;
+        shard.outage.to = now;
+        shard.outage.confirmed = now;
+    }
+
+    /// Records an outage that shows only in hindsight.
+    ///
+    /// @param continues whether it prolongs the latest outage of the shard
+    Downtime add(Shard shard, long from, int entry, Injection fault, boolean continues) {
+        if (!continues) {
+            long start = shard.outage == null ? from : Math.max(from, shard.outage.to);
+            replace(shard, new Downtime(start, entry, fault));
+        }
+        shard.outage.isCertain = true;
+        shard.outage.isStandstill = false;
+        return shard.outage;
+    }
+
+    /// The run is over.
+    void finish(Shard shard, long end) {
+        if (shard.isUnavailable) {
+            shard.outage.to = end;
+            shard.outage.confirmed = NOT_YET;
+        }
+        replace(shard, null);
+    }
+
+    private void replace(Shard shard, Downtime next) {
+        var over = shard.outage;
+        shard.outage = next;
+        if (over == null || over.isRefuted()) {
+            return;
+        }
+        over.charge(shard.id);
+        long length = over.to - over.from;
+        longest = Math.max(longest, length);
+        shardNanos += length;
+        if (length > slo && !over.isStandstill) {
+            tooLong.add(
+                    new LongOutage(
+                            shard.id,
+                            new SimTime(over.from),
+                            new SimTime(over.to),
+                            over.entry,
+                            over.failedRequests));
+        }
+    }
+
+    /// When a shard last became unavailable.
+    long lastOpened() {
+        return lastOpened;
+    }
+
+    Duration longest() {
+        return Duration.ofNanos(longest);
+    }
+
+    /// The fraction of the run in which a shard was available, averaged over all shards.
+    double availability(int shards, long end) {
+        return end == 0 ? 1 : 1 - shardNanos / ((double) shards * end);
+    }
+
+    /// In order of time, then of shards.
+    List<LongOutage> tooLong() {
+        return tooLong.stream()
+                .sorted(Comparator.comparing(LongOutage::from).thenComparing(LongOutage::shard))
+                .toList();
+    }
+}

@@ -1,0 +1,15 @@
+package io.faultline.report.impact;
+
+/// How an outage ended.
+public enum ServiceBack {
+    /// There was no outage.
+    UNINTERRUPTED,
+    /// The system or an operator restored service without waiting for the fault to end.
+    RECOVERED,
+    /// Service returned only after the fault had ended: the outage is not a recovery time.
+    FAULT_ENDED,
+    /// Another fault prolonged the outage, and is charged with the rest.
+    OVERLAPPED,
+    /// The outage lasted to the end of the run.
+    NEVER
+}

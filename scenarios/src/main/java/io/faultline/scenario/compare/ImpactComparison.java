@@ -1,0 +1,52 @@
+package io.faultline.scenario.compare;
+
+import io.faultline.report.ImpactDistribution;
+import io.faultline.report.ImpactTable;
+import io.faultline.report.ImpactWording;
+import io.faultline.report.JsonObject;
+import io.faultline.scenario.campaign.StoredRuns.Made;
+import io.faultline.scenario.campaign.StoredRuns.Row;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// What the faults cost on both sides of a comparison, over the runs that have a counterpart.
+/// Sweeps have no such rows, since their cells are different scenarios.
+record ImpactComparison(Pairing pairing) {
+
+    /// Empty if neither side recorded its impact.
+    Optional<ImpactTable> table() {
+        var base = table(Pairing.Pair::before);
+        var other = table(Pairing.Pair::after);
+        var missing = new ImpactTable(List.of(), List.of("no impact was recorded"));
+        return base.or(() -> other)
+                .map(_ -> ImpactTable.compare(base.orElse(missing), other.orElse(missing)));
+    }
+
+    private Optional<ImpactTable> table(Function<Pairing.Pair, Row> side) {
+        var runs = pairing.runs();
+        return pairing.before().made() == Made.RUN && !runs.isEmpty()
+                ? side.apply(runs.getFirst()).impact().map(ImpactWording::table)
+                : distribution(side).table(runs.size());
+    }
+
+    Optional<JsonObject> json(Function<Pairing.Pair, Row> side) {
+        return distribution(side).json();
+    }
+
+    private ImpactDistribution distribution(Function<Pairing.Pair, Row> side) {
+        if (pairing.before().made() == Made.SWEEP) {
+            return ImpactDistribution.EMPTY;
+        }
+        return ImpactDistribution.merge(
+                pairing.runs().stream()
+                        .map(side)
+                        .flatMap(row ->
+                                row
+                                        .impact()
+                                        .map(it -> ImpactDistribution.of(row.seed(), it))
+                                        .stream())
+                        .toList());
+    }
+}
