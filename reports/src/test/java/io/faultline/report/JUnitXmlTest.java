@@ -106,7 +106,8 @@ class JUnitXmlTest {
         var suite = read(REPLAY + text, judgement("a" + text, Answer.VIOLATED, text.toString()));
         var expected = "ü€😀\ufffd<&>\"']]>" + "\ufffd".repeat(9) + "\t\n";
         assertThat(suite.getElementsByTagName("failure").item(0).getTextContent())
-                .startsWith(expected)
+                .startsWith("ü€😀\ufffd<&>\"']]>\\u0000") // A finding escapes control characters.
+                .contains("--seed 42" + expected)
                 .contains("\ufffd\ufffd.");
     }
 

@@ -23,14 +23,14 @@ class NarrationTest {
     /// Observations that happen all the time and mean little, or that others tell of.
     private static final String QUIET =
             """
-            alert-fired answer-unwanted bucket-copied bucket-placed checkpoint-begun
-            checkpoint-skipped checkpoint-written commit-repeated entry-committed failure-missed
-            handler-placed job-stopped key-written leader-followed lease-granted machine-measured
-            message-delivered message-dropped messages-arrived operation-completed operation-lost
-            operation-rejected partition-placed peers-known printed process-registered
-            process-unregistered request-answered request-failed request-repeated request-shed
-            retry-admitted round-completed round-opened version-stored view-installed view-stable
-            vote-given
+            alert-fired answer-unwanted antithesis-output bucket-copied bucket-placed
+            checkpoint-begun checkpoint-skipped checkpoint-written commit-repeated entry-committed
+            failure-missed handler-placed job-stopped key-written leader-followed lease-granted
+            machine-measured message-delivered message-dropped messages-arrived operation-completed
+            operation-lost operation-rejected partition-placed peers-known printed
+            process-registered process-unregistered request-answered request-failed request-repeated
+            request-shed retry-admitted round-completed round-opened version-stored view-installed
+            view-stable vote-given
             """;
 
     private static Stream<Class<?>> kinds(Class<?> family) {

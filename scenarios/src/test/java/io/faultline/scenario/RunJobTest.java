@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 class RunJobTest {
 
     private static final Jvms OTHERS =
-            new Jvms(
+            new Jvms(() ->
                     List.of(
                             "-XX:TieredStopAtLevel=1",
                             "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"));

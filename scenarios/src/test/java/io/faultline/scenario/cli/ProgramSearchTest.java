@@ -2,7 +2,6 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.fault.OwnRole;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /// A search of programs reports only failures that reproduce, and survives slow runs and killed
