@@ -70,9 +70,7 @@ final class AssertStatements implements CodeTransform {
     public void accept(CodeBuilder code, CodeElement element) {
         code.with(element);
         switch (element) {
-            case ExceptionCatch handler
-                    when handler.catchType().filter(type -> type.matches(ERROR)).isPresent() ->
-                    handlers.add(handler);
+            case ExceptionCatch handler when catchesError(handler) -> handlers.add(handler);
             case LabelTarget target -> passed.add(target.label());
             case FieldInstruction field
                     when field.opcode() == Opcode.GETSTATIC
@@ -92,6 +90,10 @@ final class AssertStatements implements CodeTransform {
             }
             default -> {}
         }
+    }
+
+    private static boolean catchesError(ExceptionCatch handler) {
+        return handler.catchType().filter(type -> type.matches(ERROR)).isPresent();
     }
 
     private static boolean isOf(InvokeInstruction call, ClassDesc owner, String name) {

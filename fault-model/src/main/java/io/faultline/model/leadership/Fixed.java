@@ -11,13 +11,13 @@ import java.util.Optional;
 @Definition("the coordinator, from the beginning to the end")
 public record Fixed(
         @Setting("where the coordinator is; if left out, on a node of its own")
-                Optional<Placement> placement)
+                Optional<CoordinatorPlacement> placement)
         implements Leadership {
 
     private static final long TERM = 1;
 
     /// What the coordinator stands for.
-    public enum Placement {
+    public enum CoordinatorPlacement {
         @Definition("it is a separate node, which faults can cut off or take down")
         OWN_NODE,
         @Definition(
@@ -35,7 +35,7 @@ public record Fixed(
     /// Whether a leadership has a coordinator that is wherever a majority of the members is.
     public static boolean followsMajority(Leadership leadership) {
         return leadership instanceof Fixed(var placement)
-                && placement.equals(Optional.of(Placement.WITH_MAJORITY));
+                && placement.equals(Optional.of(CoordinatorPlacement.WITH_MAJORITY));
     }
 
     @Override
