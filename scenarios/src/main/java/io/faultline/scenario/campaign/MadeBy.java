@@ -17,6 +17,9 @@ public record MadeBy(List<String> versions) {
                     "(?m)^# by faultline (.*)\n"
                             + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
 
+    /// Releases that name their commit. What they stored can be resumed and merged.
+    private static final List<String> RELEASES = List.of("0.1.0-SNAPSHOT+16ee1b4205b0");
+
     private static final String AND = ", ";
 
     public MadeBy {
@@ -68,6 +71,11 @@ public record MadeBy(List<String> versions) {
     /// first releases do not say of which commit they are.
     public boolean isOtherModel(String version) {
         return !versions.contains(version) && versions.stream().anyMatch(MadeBy::namesCommit);
+    }
+
+    /// Whether only releases made them.
+    public boolean areReleases() {
+        return versions.stream().allMatch(it -> !namesCommit(it) || RELEASES.contains(it));
     }
 
     private static boolean namesCommit(String version) {

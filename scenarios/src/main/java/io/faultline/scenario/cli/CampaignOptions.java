@@ -103,7 +103,7 @@ final class CampaignOptions {
     /// Before runs are added to those in a folder, or taken from there.
     void check(CampaignFolder folder, String plan) throws IOException {
         if (CampaignFolder.isOne(folder.path())) {
-            others.check(folder.path(), folder.madeBy());
+            others.check(folder.path(), folder.madeBy(), build.hasPrograms());
             try {
                 folder.check(plan);
             } catch (IllegalArgumentException e) {

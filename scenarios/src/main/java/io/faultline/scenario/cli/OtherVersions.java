@@ -25,6 +25,12 @@ final class OtherVersions {
 
     /// Before further runs are added to those in a folder.
     void check(Path folder, MadeBy there) {
+        check(folder, there, false);
+    }
+
+    /// The runs of a release are accepted, unless they are of programs: releases did not record
+    /// which build of those they ran.
+    void check(Path folder, MadeBy there, boolean hasPrograms) {
         if (there.isAll(Version.text())) {
             return;
         }
@@ -36,7 +42,9 @@ final class OtherVersions {
                                         ? "an earlier version"
                                         : "faultline " + there,
                                 Version.text());
-        if (!areMixed && there.isOtherModel(Version.text())) {
+        if (!areMixed
+                && there.isOtherModel(Version.text())
+                && (hasPrograms || !there.areReleases())) {
             throw new Misuse(
                     said
                             + ", whose model may differ; begin anew with --out, or mix them with"

@@ -27,6 +27,10 @@ final class SameBuild {
         return BuildManifest.of(scenarios.stream());
     }
 
+    boolean hasPrograms() {
+        return scenarios.stream().anyMatch(scenario -> scenario.programs().isPresent());
+    }
+
     /// Refuses the runs in a directory if they are of another build.
     void check(Path results) throws IOException {
         var stored = BuildManifest.in(results);

@@ -48,4 +48,14 @@ class MadeByTest {
         assertThat(TWO.isAll("1+bbb")).isFalse();
         assertThat(TWO.and(TWO)).isEqualTo(TWO);
     }
+
+    @Test
+    void releasesAreToldFromOtherCommits() {
+        assertThat(MadeBy.read("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
+                .isTrue();
+        assertThat(
+                        MadeBy.read("0.1.0-SNAPSHOT+16ee1b4205b0, 0.1.0-SNAPSHOT+0123456789ab")
+                                .areReleases())
+                .isFalse();
+    }
 }
