@@ -47,7 +47,7 @@ echo faultline: building (first use or sources changed) ... 1>&2
 if not exist "%root%target" mkdir "%root%target"
 set "JAVA_HOME=%jdk%"
 pushd "%root%"
-call mvnw.cmd -q -B -DskipTests -pl !scenarios/distribution,!docs/real-code package >"%log%" 2>&1 <nul
+call mvnw.cmd -q -B -DskipTests -pl !scenarios/distribution,!docs/examples/libraries package >"%log%" 2>&1 <nul
 set "built=%errorlevel%"
 popd
 if not "%built%"=="0" (

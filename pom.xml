@@ -29,8 +29,8 @@
     <module>scenarios/distribution/renamed/fault-model</module>
     <module>scenarios/distribution/renamed/reports</module>
     <module>scenarios/distribution/renamed/scenarios</module>
-    <module>docs/own-code</module>
-    <module>docs/real-code</module>
+    <module>docs/examples/extensions</module>
+    <module>docs/examples/libraries</module>
   </modules>
 
   <properties>
@@ -273,14 +273,14 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw -Pspark package makes scenarios/spark/target/faultline-spark.jar: docs/machines.md. -->
+    <!-- ./mvnw -Pspark package makes scenarios/spark/target/faultline-spark.jar: docs/guide/ci.md. -->
     <profile>
       <id>spark</id>
       <modules>
         <module>scenarios/spark</module>
       </modules>
     </profile>
-    <!-- ./mvnw -Pxgboost builds the jar that foresees failures by a fitted model: docs/prediction.md. -->
+    <!-- ./mvnw -Pxgboost builds the jar that foresees failures by a fitted model: scenarios/xgboost/README.md. -->
     <profile>
       <id>xgboost</id>
       <modules>

@@ -518,7 +518,7 @@ defects:
       26.482s  fault 1 begins: kill of zk1
       └─ 80.303s  no-acknowledged-write-lost  (and not without fault 0)
     rare: |
-      The leader has to crash between two packets that it sends at once. So one fault [waits](../faults.md#when) until the
+      The leader has to crash between two packets that it sends at once. So one fault [waits](../guide/faults.md#when) until the
       leader says that it sends a snapshot. Without that fault, none of the same seeds fails.
     helped: Release 3.5.10 has the fix.
     settings: { release: 3.5.10 }
@@ -552,7 +552,7 @@ defects:
       └─ 80.408s  no-acknowledged-write-lost  (and not without fault 0)
     rare: |
       A server has to end within a few milliseconds, and the leader before it is back. So the servers store writes in
-      batches (`flushDelay`), which makes that time longer, and one fault [waits](../faults.md#when) until a server joins.
+      batches (`flushDelay`), which makes that time longer, and one fault [waits](../guide/faults.md#when) until a server joins.
       With slow disks in place of batches, none of 36 seeds failed.
     helped: Release 3.9.2 has the fix.
     settings: { release: 3.9.2 }

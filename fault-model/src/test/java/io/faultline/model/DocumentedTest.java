@@ -17,7 +17,7 @@ class DocumentedTest {
 
     @Test
     void turnsAreNamedInTheirOrder() throws IOException {
-        var page = Files.readString(Path.of("../docs/model.md"));
+        var page = Files.readString(Path.of("../docs/concepts/model.md"));
         var section = page.replaceFirst("(?s).*\n## Order within an instant\n", "");
         var turns = TURN.matcher(section.replaceFirst("(?s)\n## .*", "")).results();
         assertThat(turns.map(turn -> turn.group(1)))

@@ -23,7 +23,10 @@ class DocumentedTest {
     @MethodSource("figures")
     void isExplained(String name) throws IOException {
         var pages = new StringBuilder();
-        try (var files = Files.list(Path.of("../docs"))) {
+        try (var files =
+                Stream.concat(
+                        Files.list(Path.of("../docs/guide")),
+                        Files.list(Path.of("../docs/concepts")))) {
             for (var page : files.filter(it -> it.toString().endsWith(".md")).toList()) {
                 pages.append(Files.readString(page));
             }

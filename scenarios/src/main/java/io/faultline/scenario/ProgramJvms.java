@@ -53,7 +53,7 @@ final class ProgramJvms {
     static List<String> options(String system) {
         if (!system.equals("Linux")) {
             throw unable(
-                    "programs run in virtual time on Linux, and not on %s; run this in a Linux container: docker run --rm --volume \"$PWD:/work\" faultline run FILE (docs/install.md has its image)"
+                    "programs run in virtual time on Linux, and not on %s; run this in a Linux container: docker run --rm --volume \"$PWD:/work\" faultline run FILE (docs/guide/install.md has its image)"
                             .formatted(system));
         }
         try {

@@ -42,7 +42,7 @@ class DocumentationTest {
             Main.commands().setCaseInsensitiveEnumValuesAllowed(true);
 
     /// Its examples fail first, on purpose; [TranscriptTest] runs them.
-    private static final Path TUTORIAL = MANUAL.resolve("tutorial.md");
+    private static final Path TUTORIAL = MANUAL.resolve("guide/tutorial.md");
 
     static Stream<Arguments> examples() throws IOException {
         return pages().stream()
@@ -89,7 +89,7 @@ class DocumentationTest {
         var example = test.replaceFirst("(?s).*// begin example\n", "");
         var code =
                 example.replaceFirst("(?s)\n *// end example.*", "").stripTrailing().stripIndent();
-        assertThat(Golden.read(MANUAL.resolve("java.md"))).contains("```java\n" + code + "\n```");
+        assertThat(Golden.read(MANUAL.resolve("guide/junit.md"))).contains("```java\n" + code + "\n```");
     }
 
     @Test
@@ -136,7 +136,7 @@ class DocumentationTest {
                             .sorted()
                             .toList();
             assertThat(pages)
-                    .contains(Path.of("../README.md"), Path.of("../docs/own-code/README.md"));
+                    .contains(Path.of("../README.md"), Path.of("../docs/guide/extensions.md"));
             return pages;
         }
     }

@@ -44,7 +44,7 @@ class FailuresTest {
     }
 
     static List<Row> rows() {
-        return ROW.matcher(Golden.read(Path.of("../docs/scenarios.md")))
+        return ROW.matcher(Golden.read(Path.of("../docs/guide/scenarios.md")))
                 .results()
                 .map(row ->
                         new Row(

@@ -64,7 +64,7 @@ class FormerDefaultsTest {
                         .findFirst()
                         .orElseThrow()
                         .byDefault();
-        assertThat(Golden.read(Path.of("../docs/scenario-format.md")))
+        assertThat(Golden.read(Path.of("../docs/guide/scenario-format.md")))
                 .containsPattern(
                         "\\.%s`.* \\|%s\\|%s\\|"
                                 .formatted(row.key(), cell(row.value()), cell(today)));

@@ -29,7 +29,7 @@ import java.util.SequencedMap;
 /// middle. `-Dgolden=write` writes the table and the pictures of the page.
 class MeasuredClustersTest {
 
-    private static final Path FOLDER = Path.of("../docs/measured");
+    private static final Path FOLDER = Path.of("../docs/examples/calibration");
     private static final int RUNS = 100;
 
     /// What the page says of the median and of the 90th percentile.

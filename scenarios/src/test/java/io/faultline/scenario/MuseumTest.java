@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// tried with the system property `validation`, else three.
 class MuseumTest {
 
-    private static final Path MANUAL = Path.of("../docs");
+    private static final Path PAGES = Path.of("../docs/incidents");
     private static final boolean ALL = Boolean.getBoolean("validation");
     private static final int SEEDS = 10;
     private static final Set<String> FIRST =
@@ -39,7 +39,7 @@ class MuseumTest {
 
             ## Defects of programs
 
-            Searches find these in the programs themselves, which run [as they are](programs.md).
+            Searches find these in the programs themselves, which run [as they are](../guide/applications.md).
 
             | Defect | Release | Verdict | Found after |
             |---|---|---|---|
@@ -110,12 +110,12 @@ class MuseumTest {
     @ParameterizedTest
     @MethodSource("exhibits")
     void thePageOfAnIncidentSaysWhatItsRunsDo(Exhibit exhibit) {
-        golden(MANUAL.resolve(exhibit.scenario() + ".md"), new ExhibitPage(exhibit).text());
+        golden(PAGES.resolve(exhibit.name() + ".md"), new ExhibitPage(exhibit).text());
     }
 
     @Test
     void allIncidentsHaveARowAndEveryScenarioOfThePackIsOfOne() {
-        var file = MANUAL.resolve("museum.md");
+        var file = PAGES.resolve("README.md");
         var rows =
                 exhibits().stream()
                         .map(exhibit ->
@@ -135,7 +135,7 @@ class MuseumTest {
                 .defects()
                 .forEach((name, defect) ->
                         defects.append(
-                                "| [%s](museum/%s.md) | %s | `%s` | %s |\n"
+                                "| [%s](%s.md) | %s | `%s` | %s |\n"
                                         .formatted(
                                                 defect.title(),
                                                 name,
@@ -166,7 +166,7 @@ class MuseumTest {
     @MethodSource("defects")
     void thePageOfADefectSaysWhatIsKnownOfIt(Map.Entry<String, Defect> entry) {
         golden(
-                MANUAL.resolve(Museum.PACK + entry.getKey() + ".md"),
+                PAGES.resolve(entry.getKey() + ".md"),
                 new DefectPage(entry.getValue()).text());
     }
 

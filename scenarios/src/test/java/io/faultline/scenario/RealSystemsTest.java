@@ -62,7 +62,7 @@ class RealSystemsTest {
     }
 
     private static String manual() {
-        return Golden.read(Path.of("../docs/presets.md"));
+        return Golden.read(Path.of("../docs/guide/presets.md"));
     }
 
     static Stream<Row> members() {

@@ -34,7 +34,7 @@ class SystemsTest {
 
     @Test
     void allAreOnThePageAndAreShort() {
-        var page = Golden.read(Path.of("../docs/presets.md"));
+        var page = Golden.read(Path.of("../docs/guide/presets.md"));
         assertThat(names()).hasSize(5);
         for (var name : names()) {
             var text = Catalogue.load().find(name).text();

@@ -57,10 +57,10 @@ class TranscriptTest {
     private static final Set<String> TRANSCRIPTS =
             Set.of(
                     "README.md",
-                    "docs/getting-started.md",
-                    "docs/measured-data.md",
-                    "docs/timeouts.md",
-                    "docs/tutorial.md");
+                    "docs/guide/getting-started.md",
+                    "docs/guide/measured-data.md",
+                    "docs/guide/timeouts.md",
+                    "docs/guide/tutorial.md");
 
     /// Stands before the pages whose commands show what they print.
     private static final String SHOWN = "shown:";
@@ -108,7 +108,7 @@ class TranscriptTest {
     private static boolean hasPlainCommands(Path page) {
         return !TRANSCRIPTS.contains(ROOT.relativize(page).toString())
                 && !page.toString()
-                        .matches(".*(own|real)-(code|programs).*") // their builds run them
+                        .matches(".*(adapters|extensions|examples/applications).*") // their builds run them
                 && !plain(Golden.read(page)).isEmpty();
     }
 

@@ -19,7 +19,7 @@ class ZooKeeperTest {
     private final Scenario example = example();
 
     private static Scenario example() {
-        var file = Golden.read(Path.of("../docs/zookeeper.yaml"));
+        var file = Golden.read(Path.of("../docs/examples/applications/zookeeper.yaml"));
         return new ScenarioParser(Judge.VOCABULARY)
                 .parse(new Source("zookeeper.yaml", file), Map.of());
     }

@@ -35,7 +35,7 @@ class JdkStaticsTest {
         decided.forEach(found::remove);
 
         assertThat(found)
-                .as("fields of %s that need a review; see docs/determinism.md", Jdk.name())
+                .as("fields of %s that need a review; see docs/concepts/determinism.md", Jdk.name())
                 .isEmpty();
         assertThat(decided).doesNotHaveDuplicates();
         assertThat(perProcess).as("per-process fields").allMatch(jdk::hasField, "is in this JDK");

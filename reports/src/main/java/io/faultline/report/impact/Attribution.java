@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Decides which fault is charged with a harm. docs/impact.md states the rules.
+/// Decides which fault is charged with a harm. docs/guide/impact.md states the rules.
 final class Attribution {
 
     /// Stands for no fault.

@@ -37,7 +37,7 @@ class DocumentedCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/programs.md"})
+    @ValueSource(strings = {"README.md", "docs/guide/applications.md"})
     void everyCommandEndsWithItsExitCode(String page, @TempDir Path checkout) throws Exception {
         Files.createSymbolicLink(checkout.resolve("faultline"), installed.resolve("faultline"));
         Files.createSymbolicLink(checkout.resolve("docs"), ROOT.resolve("docs"));

@@ -24,7 +24,7 @@ class SparkTest {
     private static final Path PROGRAM = Path.of("target/faultline-spark.jar").toAbsolutePath();
     private static final Path HOME = Path.of("target/spark").toAbsolutePath();
     private static final Path OWN_CODE =
-            Path.of("../../docs/own-code").toAbsolutePath().normalize();
+            Path.of("../../docs/examples/extensions").toAbsolutePath().normalize();
 
     @TempDir private Path folder;
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// What a sweep has found: `sweep.json` with every run and every number of every cell, the tables
-/// with the same, and a text. docs/campaign-files.md describes the files.
+/// with the same, and a text. docs/reference/files.md describes the files.
 public final class SweepReport {
 
     /// Goes up when a reader of the files could break.

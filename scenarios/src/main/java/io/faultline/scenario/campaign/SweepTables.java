@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// What a sweep has found as tables for spreadsheets and data frames (RFC 4180, but with a line
-/// feed at the end of each line): `runs.csv`, `cells.csv` and `samples.csv`. docs/campaign-files.md
+/// feed at the end of each line): `runs.csv`, `cells.csv` and `samples.csv`. docs/reference/files.md
 /// describes them. A text that a spreadsheet would calculate has an apostrophe before it.
 ///
 /// @param plan what was run

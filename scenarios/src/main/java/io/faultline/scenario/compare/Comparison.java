@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What differs between two results, and whether the second are worse. docs/compare.md says how
+/// What differs between two results, and whether the second are worse. docs/guide/compare.md says how
 /// that is decided.
 public final class Comparison {
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A comparison as one JSON object. docs/compare.md describes its fields.
+/// A comparison as one JSON object. docs/guide/compare.md describes its fields.
 final class ComparisonJson {
 
     /// Goes up when a reader could break.

@@ -16,7 +16,7 @@ public record Defect(
         @Setting("when it was reported; if left out, it was not") Optional<String> date,
         @Setting("where it is told") List<String> sources,
         @Setting("what is told there") String told,
-        @Setting("the scenario, a file in docs/real-programs") String scenario,
+        @Setting("the scenario, a file in docs/examples/applications") String scenario,
         @Setting("the expectation that fails in the run") String verdict,
         @Setting("what a search of the scenario found") Found found,
         @Setting("the faults that it takes, as they stand in a scenario") String faults,
@@ -26,7 +26,7 @@ public record Defect(
         @Setting("that as settings, with which no seed of the search fails")
                 Map<String, String> settings) {
 
-    private static final String FOLDER = "docs/real-programs/";
+    private static final String FOLDER = "docs/examples/applications/";
 
     /// Measured results of a search.
     public record Found(

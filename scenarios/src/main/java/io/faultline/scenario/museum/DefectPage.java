@@ -27,7 +27,7 @@ public record DefectPage(Defect defect) {
 
         ## What a search finds
 
-        [%s](../real-programs/%s) runs the program itself.
+        [%s](../examples/applications/%s) runs the program itself.
 
         | `./faultline search %s --seeds %s` | Seeds that fail |
         |---|---|

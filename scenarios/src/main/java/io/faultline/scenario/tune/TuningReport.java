@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a tuning has found: `tune.json`, a text, and `tuned.yaml` with the best settings.
-/// docs/tuning.md describes them.
+/// docs/reference/files.md describes them.
 public final class TuningReport {
 
     /// Goes up when a reader of the file could break.

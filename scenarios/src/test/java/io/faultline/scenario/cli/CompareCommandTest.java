@@ -229,7 +229,7 @@ class CompareCommandTest {
         run(search + "before");
         run(search + "after --set topology.partitions=13");
         var printed = run("compare DIR/before DIR/after").out().replace(folder + "/", "");
-        assertThat(Files.readString(Path.of("../docs/compare.md")))
+        assertThat(Files.readString(Path.of("../docs/guide/compare.md")))
                 .contains("```\n" + printed + "```");
     }
 

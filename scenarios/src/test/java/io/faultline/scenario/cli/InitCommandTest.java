@@ -127,7 +127,7 @@ class InitCommandTest {
     void theFolderForAProgramIsThatOfTheManual() throws IOException {
         var mine = folder.resolve("mine");
         assertThat(Cli.run("init", "--program", mine.toString()).code()).isZero();
-        try (var files = Files.list(Path.of("../docs/real-programs/my-service"))) {
+        try (var files = Files.list(Path.of("../docs/examples/applications/my-service"))) {
             for (var file : files.toList()) {
                 assertThat(mine.resolve(file.getFileName())).hasSameTextualContentAs(file);
             }

@@ -49,7 +49,7 @@ class KnownDefectsTest {
     })
     void foldersShowWhatTheirPageSays(int code, String scenario) {
         var command =
-                "run " + ROOT.resolve("docs/real-programs") + "/" + scenario + " --out " + out;
+                "run " + ROOT.resolve("docs/examples/applications") + "/" + scenario + " --out " + out;
         assertThat(Cli.run(command.split(" ")).code()).isEqualTo(code);
     }
 

@@ -20,7 +20,7 @@ import java.util.Map;
 /// Kubernetes set. In place of the program there is a script that writes down its arguments.
 class MachinesTest {
 
-    private static final Path FILES = Path.of("../docs/machines").toAbsolutePath();
+    private static final Path FILES = Path.of("../docs/examples/deployment").toAbsolutePath();
     private static final int SHARDS = 20;
 
     @TempDir private Path folder;

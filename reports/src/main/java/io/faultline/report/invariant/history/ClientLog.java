@@ -23,7 +23,7 @@ import java.util.Set;
 final class ClientLog {
 
     private static final String NO_CALL =
-            "is not a call; write 'call N: OPERATION OBJECT VALUES' as in docs/histories.md";
+            "is not a call; write 'call N: OPERATION OBJECT VALUES' as in docs/guide/histories.md";
     private static final String NO_RESPONSE =
             "is not a response; write 'call N returned VALUE', 'call N was refused' or 'call N has"
                     + " no answer'";

@@ -55,7 +55,7 @@ public final class Linearizability {
         if (used.isEmpty()) {
             return Optional.of(
                     "no call returned, so nothing was checked; clients must report their calls as"
-                            + " in docs/histories.md");
+                            + " in docs/guide/histories.md");
         }
         return undecided.stream()
                 .findFirst()
