@@ -46,7 +46,7 @@
         <configuration>
           <excludes>
             <exclude>com/acme/**</exclude>
-            <exclude>io/faultline/model/jvm/**</exclude>
+            <exclude>io/faultline/model/runtime/**</exclude>
           </excludes>
         </configuration>
         <executions>
@@ -63,7 +63,7 @@
               <excludes combine.self="override"/>
               <includes>
                 <include>com/acme/**</include>
-                <include>io/faultline/model/jvm/**</include>
+                <include>io/faultline/model/runtime/**</include>
               </includes>
             </configuration>
           </execution>

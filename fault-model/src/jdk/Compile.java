@@ -1,4 +1,4 @@
-import io.faultline.model.jvm.PatchedJdk;
+import io.faultline.model.runtime.patch.PatchedJdk;
 
 import java.io.IOException;
 import java.lang.classfile.AccessFlags;

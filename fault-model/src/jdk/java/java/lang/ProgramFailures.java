@@ -107,7 +107,7 @@ public final class ProgramFailures {
 
     private static boolean isBelowProgram(StackTraceElement frame) {
         return frame.getModuleName() != null
-                || frame.getClassName().startsWith("io.faultline.model.jvm.JavaProcess")
-                || frame.getClassName().equals("io.faultline.model.jvm.MainMethod");
+                || frame.getClassName().startsWith("io.faultline.model.runtime.JavaProcess")
+                || frame.getClassName().equals("io.faultline.model.runtime.MainMethod");
     }
 }

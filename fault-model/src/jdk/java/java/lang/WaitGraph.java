@@ -1,7 +1,7 @@
 package java.lang;
 
+import io.faultline.jdk.GuestJvm.Deadlock;
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.Jvm.Deadlock;
 import io.faultline.jdk.SimulatedJvm;
 
 import jdk.internal.vm.Monitors;

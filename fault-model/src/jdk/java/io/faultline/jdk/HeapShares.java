@@ -16,8 +16,8 @@ final class HeapShares {
     /// Stops as soon as no other program can hold more, since each collection takes seconds.
     ///
     /// @param suspect the machine to begin with
-    static Optional<Jvm.Retained> largest(List<SimulatedJvm> programs, String suspect) {
-        var largest = new Jvm.Retained("", 0);
+    static Optional<GuestJvm.Retained> largest(List<SimulatedJvm> programs, String suspect) {
+        var largest = new GuestJvm.Retained("", 0);
         long used = collect();
         var order =
                 Comparator.comparing(
@@ -31,7 +31,7 @@ final class HeapShares {
             long freed = used - collect();
             used -= freed;
             if (freed > largest.bytes()) {
-                largest = new Jvm.Retained(program.platform().hostName(), freed);
+                largest = new GuestJvm.Retained(program.platform().hostName(), freed);
             }
         }
         return Optional.of(largest).filter(it -> it.bytes() > RUNTIME.maxMemory() / 10);

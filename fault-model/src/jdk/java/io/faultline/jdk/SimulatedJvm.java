@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// The JDK asks the scheduler of a virtual thread to run it, at once or later, and has it take over
 /// the scheduler of the thread that starts it. So this is the scheduler of all threads of the
 /// program, and passes on to the run what the JDK asks for.
-public final class SimulatedJvm extends ForkJoinPool implements Jvm {
+public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     private static final AtomicLong NUMBERS = new AtomicLong();
 
@@ -142,8 +142,8 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
         HashCodes.fix(group, 2);
     }
 
-    /// Called by [Jvm#start].
-    public static Jvm start(Platform platform, ClassLoader loader, Runnable main) {
+    /// Called by [GuestJvm#start].
+    public static GuestJvm start(Platform platform, ClassLoader loader, Runnable main) {
         var jvm = new SimulatedJvm(platform, loader);
         release();
         ALL.add(jvm);
@@ -153,7 +153,7 @@ public final class SimulatedJvm extends ForkJoinPool implements Jvm {
         return jvm;
     }
 
-    /// Called by [Jvm#endAll].
+    /// Called by [GuestJvm#endAll].
     private static void endAll() {
         ALL.forEach(jvm -> jvm.isOver = true);
         release();

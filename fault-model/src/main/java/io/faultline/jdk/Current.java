@@ -7,13 +7,13 @@ import java.util.function.Supplier;
 final class Current {
 
     /// That of the calling thread.
-    static Supplier<? extends Jvm> jvm = () -> null;
+    static Supplier<? extends GuestJvm> jvm = () -> null;
 
     /// Ends them all.
     static Runnable end = () -> {};
 
     /// Finds the one that holds the most memory.
-    static Supplier<Optional<Jvm.Retained>> dissect = Optional::empty;
+    static Supplier<Optional<GuestJvm.Retained>> dissect = Optional::empty;
 
     private Current() {}
 }

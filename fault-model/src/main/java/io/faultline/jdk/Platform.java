@@ -2,7 +2,7 @@ package io.faultline.jdk;
 
 import java.util.Map;
 
-/// What a machine is to a [Jvm] that runs on it in virtual time: a processor, a clock, chance.
+/// What a machine is to a [GuestJvm] that runs on it in virtual time: a processor, a clock, chance.
 ///
 /// The JDK calls it on the thread of the run, in an event of the run, and the thread of the program
 /// stands still meanwhile. So nothing here may wait.

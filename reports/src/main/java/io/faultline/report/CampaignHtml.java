@@ -1,7 +1,11 @@
 package io.faultline.report;
 
+import io.faultline.report.chart.ClusterCard;
 import io.faultline.report.chart.ClusterMap;
+import io.faultline.report.html.Html;
+import io.faultline.report.html.Instants;
 import io.faultline.report.metric.Metric;
+import io.faultline.report.text.Quantity;
 
 import java.util.Arrays;
 import java.util.Collection;
@@ -123,7 +127,7 @@ public final class CampaignHtml {
                 html.raw("<dt><code>");
                 html.text(metric.key());
                 html.raw("</code></dt>");
-                html.element("dd", HtmlReport.capital(metric.description()) + ".");
+                html.element("dd", Html.capital(metric.description()) + ".");
             }
             html.raw("</dl></details>\n");
         }

@@ -6,6 +6,7 @@ import io.faultline.model.observation.Observed.HandlerPlaced;
 import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.report.course.Authority;
+import io.faultline.report.metric.Quality;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.report.json.Json;
+import io.faultline.report.json.RecordJson;
 
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.io.NumberOutput;

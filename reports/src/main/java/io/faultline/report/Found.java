@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Outage;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;

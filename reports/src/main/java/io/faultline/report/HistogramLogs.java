@@ -1,5 +1,6 @@
 package io.faultline.report;
 
+import io.faultline.report.metric.PercentileTable;
 import io.faultline.report.metric.Samples;
 
 import org.HdrHistogram.HistogramLogWriter;

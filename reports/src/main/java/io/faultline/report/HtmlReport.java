@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.report.chart.ClusterCard;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.chart.Figure;
 import io.faultline.report.chart.Figure.Legend;
@@ -10,6 +11,12 @@ import io.faultline.report.diagnosis.Certificate;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.html.Html;
+import io.faultline.report.html.Instants;
+import io.faultline.report.html.SharedClock;
+import io.faultline.report.html.UPlot;
+import io.faultline.report.impact.ImpactWording;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 
@@ -90,7 +97,8 @@ public record HtmlReport() implements Report {
         html.write("<div class=\"mark\" aria-hidden=\"true\">%s</div>", verdict.answer().mark());
         html.raw("<div><p class=\"kicker\">Faultline · run report</p>\n");
         html.write(
-                "<h1><span class=\"word\">%s</span> %s</h1>\n", capital(answer), result.scenario());
+                "<h1><span class=\"word\">%s</span> %s</h1>\n",
+                Html.capital(answer), result.scenario());
         result.reason()
                 .ifPresentOrElse(
                         reason -> reason(reason, times, html),
@@ -126,13 +134,13 @@ public record HtmlReport() implements Report {
                 "<p class=\"why\"><b>%s</b> <code>%s</code>. %s.</p>\n",
                 reason.answer() == Answer.VIOLATED ? "Asked for:" : "Left open:",
                 reason.name(),
-                times.in(capital(reason.remark())));
+                times.in(Html.capital(reason.remark())));
     }
 
     private static void found(String what, String sentence, Instants times, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> %s. <a href=\"#found\">Findings</a></p>\n",
-                what, times.in(capital(sentence)));
+                what, times.in(Html.capital(sentence)));
     }
 
     private static void facts(Result result, Html html) {
@@ -189,7 +197,7 @@ public record HtmlReport() implements Report {
             meaning.write(judgement.name(), html);
             html.write(
                     "</td><td>%s</td><td>%s</td></tr>\n",
-                    Kind.name(judgement.concern()), times.in(capital(judgement.remark())));
+                    Kind.name(judgement.concern()), times.in(Html.capital(judgement.remark())));
         }
         html.raw("</tbody></table></div>\n");
     }
@@ -242,7 +250,7 @@ public record HtmlReport() implements Report {
         html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
         new Meaning(result.definitions()).write(found.name(), html);
         html.raw("</h3>\n");
-        html.element("p", times(result).in(capital(found.sentence())) + ".");
+        html.element("p", times(result).in(Html.capital(found.sentence())) + ".");
     }
 
     /// How a scenario speaks of what was found.
@@ -286,7 +294,7 @@ public record HtmlReport() implements Report {
         var inShort = certificate.inShort(result.reading());
         if (!inShort.isEmpty()) {
             html.raw("<ul>");
-            inShort.forEach(line -> html.element("li", capital(line)));
+            inShort.forEach(line -> html.element("li", Html.capital(line)));
             html.raw("</ul>\n");
         }
         if (!facts.isEmpty()) {
@@ -316,11 +324,8 @@ public record HtmlReport() implements Report {
                             + " data-event=\"%s\">%s</span></td><td>%s</td><td>%s</td></tr>\n",
                     fact.entry(),
                     Quantity.count(fact.entry()),
-                    capital(fact.text()),
-                    Narration.of(entry.what())
-                            .map(Narration::text)
-                            .map(HtmlReport::capital)
-                            .orElse("–"));
+                    Html.capital(fact.text()),
+                    Narration.of(entry.what()).map(Narration::text).map(Html::capital).orElse("–"));
         }
         html.raw("</tbody></table></div>\n");
     }
@@ -433,7 +438,7 @@ public record HtmlReport() implements Report {
         html.write(
                 "<tr><td class=\"number\">%s</td><td><span class=\"topic"
                         + " t-%s\">%s</span></td><td>%s</td><td class=\"actor\">%s</td></tr>\n",
-                times.of(entry.time()), topic, topic, capital(said.text()), entry.actor());
+                times.of(entry.time()), topic, topic, Html.capital(said.text()), entry.actor());
     }
 
     private static void next(Result result, Html html) {
@@ -449,9 +454,5 @@ public record HtmlReport() implements Report {
 
     private static void section(String id, String title, Html html) {
         html.write("<h2 id=\"%s\">%s</h2>\n", id, title);
-    }
-
-    static String capital(String text) {
-        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

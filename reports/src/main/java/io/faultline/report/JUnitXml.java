@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
+import io.faultline.report.text.ShellWords;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 

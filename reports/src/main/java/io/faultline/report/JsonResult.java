@@ -2,6 +2,8 @@ package io.faultline.report;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.json.RecordJson;
 import io.faultline.report.metric.Frequency;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Most;

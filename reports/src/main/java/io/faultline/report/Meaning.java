@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import io.faultline.model.Definition;
 import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.html.Html;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.verdict.Occurrence;
 
@@ -43,7 +44,7 @@ record Meaning(Map<String, String> others) {
         return matcher.matches()
                 ? Optional.ofNullable(others.get(matcher.group(1)))
                         .or(() -> Optional.ofNullable(MEANINGS.get(matcher.group(1))))
-                        .map(text -> HtmlReport.capital(text) + ".")
+                        .map(text -> Html.capital(text) + ".")
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.report;
 
+import io.faultline.report.html.Html;
 import io.faultline.report.metric.Frequency;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Most;
@@ -7,6 +8,7 @@ import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tally;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -134,7 +136,7 @@ final class Measured {
         if (!value.isEmpty()) {
             html.element("b", value);
         }
-        var description = HtmlReport.capital(result.metric(name).description());
+        var description = Html.capital(result.metric(name).description());
         html.write("</summary><p>%s.</p></details>", description);
     }
 }

@@ -9,6 +9,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.Sentence;
 import io.faultline.model.observation.Sentence.Topic;
 import io.faultline.report.course.Aside;
+import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Assertion;
 
 import java.util.Optional;

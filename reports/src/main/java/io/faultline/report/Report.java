@@ -1,5 +1,7 @@
 package io.faultline.report;
 
+import io.faultline.report.text.Kinds;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package io.faultline.report;
 
+import io.faultline.report.text.Launcher;
+import io.faultline.report.text.ShellWords;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -5,6 +5,10 @@ import io.faultline.model.Kind;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.report.html.Html;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Comparator;

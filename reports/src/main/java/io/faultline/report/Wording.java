@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Sentence;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;

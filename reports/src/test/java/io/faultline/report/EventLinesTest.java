@@ -9,6 +9,8 @@ import io.faultline.kernel.Usually;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
+import io.faultline.report.json.Json;
+import io.faultline.report.json.RecordJson;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.impact.DataLoss;
 import io.faultline.report.impact.FaultImpact;
 import io.faultline.report.impact.Impact;
+import io.faultline.report.impact.ImpactDistribution;
 import io.faultline.report.impact.ServiceBack;
 
 import org.junit.jupiter.api.Test;

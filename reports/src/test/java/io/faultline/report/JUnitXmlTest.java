@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.report.text.ShellWords;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;

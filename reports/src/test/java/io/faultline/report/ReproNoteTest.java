@@ -2,6 +2,8 @@ package io.faultline.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.report.text.Launcher;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

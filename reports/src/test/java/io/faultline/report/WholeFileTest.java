@@ -3,6 +3,8 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.report.json.Json;
+
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 

@@ -55,7 +55,7 @@ public record Expectations(
     }
 
     /// Whether nothing is asked of a run. To tolerate something is to ask for nothing.
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return equals(
                 new Expectations(
                         List.of(), promises, List.of(), tolerates, List.of(), List.of(), List.of(),

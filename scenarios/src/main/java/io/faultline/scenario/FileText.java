@@ -6,6 +6,8 @@ import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.SourceFile;
 
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 /// What a scenario of an older version means where it says nothing, as far as one of the newest
 /// version means something else. With this written out, both are the same scenario, so there is one
 /// model behind them, and the defaults in its records are those of the newest version.
-final class FormerDefaults {
+public final class FormerDefaults {
     private FormerDefaults() {}
 
     /// The first version, whose defaults were the habits of one system.
-    static final FormatVersion V1 =
+    public static final FormatVersion V1 =
             new FormatVersion(
                     "faultline/v1",
                     Scenario.API_VERSION,
@@ -43,7 +43,7 @@ final class FormerDefaults {
                             added(Topology.class, "names")));
 
     /// All versions, the newest first.
-    static final List<FormatVersion> VERSIONS =
+    public static final List<FormatVersion> VERSIONS =
             List.of(FormatVersion.newest(Scenario.API_VERSION), V1);
 
     /// The version of a name.
@@ -57,7 +57,7 @@ final class FormerDefaults {
     }
 
     /// What to say of a version that there is not.
-    static String unknown(String apiVersion) {
+    public static String unknown(String apiVersion) {
         return "unknown apiVersion '%s'; this program reads %s"
                 .formatted(
                         apiVersion,

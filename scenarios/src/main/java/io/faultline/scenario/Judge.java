@@ -12,13 +12,12 @@ import io.faultline.model.program.StrayThread;
 import io.faultline.model.recovery.RecoverySettings.Starts;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.Found;
-import io.faultline.report.OfferedLoad;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Circumstances;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.History;
+import io.faultline.report.diagnosis.OfferedLoad;
 import io.faultline.report.diagnosis.Outage;
 import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
@@ -33,6 +32,7 @@ import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Measuring;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Part;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.HealedCore;
@@ -40,7 +40,14 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Expectations.Promised;
+import io.faultline.scenario.check.ActorsAlone;
 import io.faultline.scenario.format.Own;
+import io.faultline.scenario.judge.BadEnd;
+import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.judge.FaultTargets;
+import io.faultline.scenario.judge.IneffectiveFaults;
+import io.faultline.scenario.judge.ProgramJudge;
+import io.faultline.scenario.judge.Unnoticed;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,7 +134,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     }
 
     /// A metric, or a part of it.
-    static Part part(String measured) {
+    public static Part part(String measured) {
         return Part.parse(measured, Judge::metric);
     }
 
@@ -136,7 +143,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     }
 
     /// What has to be known to tell the parts of a run from each other.
-    static Frame frame(Scenario scenario) {
+    public static Frame frame(Scenario scenario) {
         return new Frame(scenario.phases().parts(), scenario.topology()::location);
     }
 

@@ -69,7 +69,7 @@ public record PlannedFault(
     }
 
     /// Before when it does not begin, from the start of chaos.
-    Duration earliest() {
+    public Duration earliest() {
         return switch (schedule) {
             case At(var time) -> time;
             case During(var span) -> span.from();
@@ -91,7 +91,7 @@ public record PlannedFault(
     /// Has the fault strike at its times.
     ///
     /// @param rerolls from when on its times are others
-    void plan(Planned fault, Phases phases, List<Reroll> rerolls) {
+    public void plan(Planned fault, Phases phases, List<Reroll> rerolls) {
         schedule.plan(fault, new Timing(phases, length, jitter, within, times, rerolls));
     }
 }

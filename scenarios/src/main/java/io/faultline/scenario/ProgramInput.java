@@ -1,5 +1,8 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.OwnCode;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -5,9 +5,18 @@ import io.faultline.model.Others;
 import io.faultline.model.Part;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.jvm.Command;
+import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.AssertionCalls;
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.Libraries;
+import io.faultline.scenario.program.MainClass;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.program.ProgramDirectories;
+import io.faultline.scenario.program.ProgramFiles;
+import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.SourceFile;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -80,22 +89,22 @@ public record Programs(
     }
 
     /// The parts of the system that they are, each with a new folder.
-    List<Part> parts(Phases phases) {
-        ProgramFolders.clear();
+    public List<Part> parts(Phases phases) {
+        ProgramDirectories.clear();
         return programs.keySet().stream().map(name -> part(name, phases)).toList();
     }
 
     private Part part(String name, Phases phases) {
         var settings = whole(name);
         var places = places(settings);
-        return new Command(
+        return new ProcessSpec(
                         new NodeId(name),
                         places,
                         settings.main().orElseThrow(),
                         settings.arguments().stream().map(Literal::text).toList(),
                         texts(settings.properties()),
                         texts(settings.environment()),
-                        Optional.of(ProgramFolders.make(name, settings.files())),
+                        Optional.of(ProgramDirectories.make(name, settings.files())),
                         settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
                         settings.restartAfter(),
                         interruptEvery.orElse(0),
@@ -110,7 +119,7 @@ public record Programs(
     }
 
     /// Whether any program executes its `assert` statements.
-    boolean hasAssertionsEnabled() {
+    public boolean hasAssertionsEnabled() {
         return programs.keySet().stream().map(this::whole).anyMatch(this::enablesAssertions);
     }
 
@@ -136,7 +145,7 @@ public record Programs(
     }
 
     /// Why libraries are not there, if any is not.
-    Optional<String> missing() {
+    public Optional<String> missing() {
         try {
             common();
             return Optional.empty();
@@ -146,7 +155,7 @@ public record Programs(
     }
 
     /// Why a program cannot begin, as far as that is known before.
-    Optional<String> mistake(String name) {
+    public Optional<String> mistake(String name) {
         var settings = whole(name);
         if (source(name).map(Path::of).filter(Files::notExists).isPresent()) {
             return Optional.empty(); // which is said of the file
@@ -202,7 +211,7 @@ public record Programs(
     }
 
     /// The same as a JVM starts them: with the jars of their libraries, and sources compiled.
-    Programs ready() {
+    public Programs ready() {
         var ready = new LinkedHashMap<String, ProgramSettings>();
         programs.keySet().forEach(name -> ready.put(name, compiled(name)));
         return new Programs(

@@ -1,45 +1,32 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.Agenda;
-import io.faultline.kernel.Outcome;
-import io.faultline.kernel.SimTime;
-import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
-import io.faultline.model.ModelSettings;
-import io.faultline.model.World;
-import io.faultline.model.fault.FaultPlan;
-import io.faultline.model.program.Program;
-import io.faultline.model.script.Script;
-import io.faultline.model.socket.NameService;
 import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
-import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.Threshold;
 import io.faultline.report.verdict.Verdict;
-import io.faultline.scenario.AbortWatch.Ended;
-import io.faultline.scenario.Alteration.Reroll;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.execution.MemoryWatch;
+import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.execution.SimulationOutput;
+import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.worker.Running;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 
 /// A scenario and what became of it.
 ///
-/// This is the whole of it on one screen: a world is built inside a simulation, faults and actions
-/// are planned, the simulation runs, and what it leaves behind, the trace, is judged.
+/// A [Runner] executes the simulation, and [Judge] checks its trace.
 ///
 /// @param result what was observed and measured, and the verdict
 /// @param remains what the simulation left behind
-public record Run(Result result, Remains remains) {
+public record Run(Result result, SimulationOutput remains) {
 
     /// The name of the judgement on a run that was ended early since memory was full. Campaigns
     /// call a run by that of its open judgements whose name comes first, which is to be this one.
@@ -154,14 +141,14 @@ public record Run(Result result, Remains remains) {
     public static Run of(Scenario written, Options options) {
         var alteration = options.alteration();
         var scenario = alteration.applyTo(written.drawn());
-        var remains = remains(scenario, options);
+        var remains = Runner.of(scenario).run(scenario, options);
         options.watcher().judges();
         return judged(scenario, options, remains);
     }
 
     /// Judges what a simulation has left behind, which is read once for all that is said of it, as
     /// far as that needs most of it.
-    static Run judged(Scenario scenario, Options options, Remains remains) {
+    static Run judged(Scenario scenario, Options options, SimulationOutput remains) {
         var judge = new Judge(scenario, options.alteration().without());
         var trace = remains.trace();
         var outcome = remains.outcome();
@@ -207,61 +194,6 @@ public record Run(Result result, Remains remains) {
         return new Run(result, remains);
     }
 
-    /// Whether a scenario is run in a JVM of its own, since programs run in it as they are.
-    public static boolean isElsewhere(Scenario scenario) {
-        return !ProgramJvms.isHere()
-                && (scenario.programs().isPresent()
-                        || scenario.protocol().actors().values().stream()
-                                .anyMatch(Program.class::isInstance));
-    }
-
-    /// Has the simulation of a scenario run to its end.
-    ///
-    /// @param scenario with its faults drawn
-    static Remains remains(Scenario scenario, Options options) {
-        if (isElsewhere(scenario)) {
-            return ProgramJvms.run(scenario, options);
-        }
-        var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
-        if (scenario.programs().isEmpty()) {
-            return remains(scenario, options, ready);
-        }
-        try (var memory = new ProgramMemory(ready.simulation)) {
-            return memory.checked(remains(scenario, options, ready));
-        }
-    }
-
-    private static Remains remains(Scenario scenario, Options options, Ready ready) {
-        var alteration = options.alteration();
-        var simulation = ready.simulation;
-        var memory = new MemoryWatch(simulation);
-        var failure = Optional.<SimulationException>empty();
-        Ended ended;
-        try {
-            options.watcher().runs(Running.of(simulation));
-            alteration.reroll().ifPresent(reroll -> reroll(simulation, reroll));
-            ended = AbortWatch.of(scenario).run(simulation);
-        } catch (SimulationException broken) {
-            failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
-            ended =
-                    Ended.byItself(
-                            new Outcome(
-                                    Outcome.Ending.STOPPED,
-                                    simulation.now(),
-                                    simulation.executed()));
-        }
-        return new Remains(
-                simulation.trace(),
-                simulation.fingerprint(),
-                simulation.eventHash(),
-                simulation.drawn(),
-                ended.outcome(),
-                ended.failed().stream().map(Threshold::toString).toList(),
-                failure,
-                memory.exhausted(),
-                ready.world.truth().partings());
-    }
-
     /// The fault of our own that broke the run down, if one did; the result is then what there was
     /// until that moment.
     public Optional<SimulationException> failure() {
@@ -303,102 +235,5 @@ public record Run(Result result, Remains remains) {
             throw new UncheckedIOException(e);
         }
         return text.toString();
-    }
-
-    /// Runs a simulation that is [#ready] to its end.
-    public static void finish(Scenario scenario, Simulation simulation) {
-        AbortWatch.of(scenario).run(simulation);
-    }
-
-    /// Where everything is before a scenario runs; nothing if it has no partitions, or if programs
-    /// run in it.
-    public static Optional<ClusterMap> start(Scenario scenario) {
-        if (scenario.topology().partitions() == 0 || isElsewhere(scenario)) {
-            return Optional.empty();
-        }
-        var ready = ready(scenario, Alteration.NONE, "", Agenda.LADDER);
-        return ClusterMap.atStart(
-                ready.simulation.trace(),
-                scenario.topology().places(),
-                ready.world.truth().doMembersLead());
-    }
-
-    /// A simulation in which everything is prepared, and which has run nothing yet.
-    public static Simulation ready(Scenario scenario, String replay, Agenda agenda) {
-        return ready(scenario, Alteration.NONE, replay, agenda).simulation;
-    }
-
-    /// The same for a run that goes another way from some times on, as far as chance decides: the
-    /// planned times of faults are others already. The caller [reseeds][Simulation#reseed] it then.
-    ///
-    /// @param rerolls in order of time
-    public static Simulation ready(Scenario scenario, List<Reroll> rerolls) {
-        var simulation =
-                new Simulation(
-                        new Simulation.Settings(
-                                scenario.seed(), scenario.limits().events(), "", Agenda.LADDER));
-        simulation.within(() -> prepare(scenario.drawn(), Alteration.NONE, rerolls));
-        return simulation;
-    }
-
-    private record Ready(Simulation simulation, World world) {}
-
-    private static Ready ready(
-            Scenario scenario, Alteration alteration, String replay, Agenda agenda) {
-        var simulation =
-                new Simulation(
-                        new Simulation.Settings(
-                                scenario.seed(), scenario.limits().events(), replay, agenda));
-        var world = new AtomicReference<World>();
-        simulation.within(() -> world.set(prepare(scenario.drawn(), alteration, List.of())));
-        return new Ready(simulation, world.get());
-    }
-
-    /// Has the chances change where they are to.
-    private static void reroll(Simulation simulation, Reroll reroll) {
-        if (reroll.at().isAfter(SimTime.ZERO)) {
-            simulation.runUntil(new SimTime(reroll.at().nanos() - 1));
-        }
-        simulation.reseed(reroll.seed());
-    }
-
-    private static World prepare(Scenario scenario, Alteration alteration, List<Reroll> rerolls) {
-        var parts = new ArrayList<>(scenario.protocol().parts());
-        scenario.programs().ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
-        scenario.roles().ifPresent(parts::add);
-        var world =
-                new World(
-                        new ModelSettings(
-                                scenario.topology(),
-                                scenario.protocol(),
-                                scenario.workload()
-                                        .map(asked -> asked.later(scenario.phases().warmup())),
-                                scenario.observe().messages()),
-                        parts);
-        var sizes = scenario.sizes();
-        if (!sizes.isEmpty()) {
-            NameService.of(world).observe(sizes);
-        }
-        world.coordinator().prevent(alteration.prevented());
-        var phases = scenario.phases();
-        var faults = new FaultPlan(world, scenario.budget());
-        for (int i = 0; i < scenario.faults().size(); i++) {
-            var planned = scenario.faults().get(i);
-            var fault = faults.next(planned.fault());
-            if (!alteration.without().contains(i)) {
-                planned.plan(fault, phases, rerolls);
-            }
-        }
-        var script = new Script(world);
-        for (int i = 0; i < scenario.script().size(); i++) {
-            var planned = scenario.script().get(i);
-            if (alteration.unscripted().contains(i)) {
-                script.skip();
-            } else {
-                script.plan(planned.action(), planned.at().plus(phases.warmup()));
-            }
-        }
-        world.start();
-        return world;
     }
 }

@@ -98,7 +98,7 @@ public record Scenario(
     }
 
     /// The sizes of data that its faults wait for, or that it expects to be received.
-    List<Bytes> sizes() {
+    public List<Bytes> sizes() {
         return Stream.of(
                         faults.stream()
                                 .map(PlannedFault::schedule)

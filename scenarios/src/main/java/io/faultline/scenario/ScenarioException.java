@@ -19,7 +19,7 @@ public final class ScenarioException extends RuntimeException {
         this.missing = missing;
     }
 
-    static ScenarioException invalid(Problems problems) {
+    public static ScenarioException invalid(Problems problems) {
         return new ScenarioException(problems.sorted(), false);
     }
 

@@ -3,7 +3,8 @@ package io.faultline.scenario;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.Html;
+import io.faultline.report.html.Html;
+import io.faultline.scenario.execution.Runner;
 
 import java.util.LinkedHashMap;
 
@@ -28,7 +29,8 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
                         scenario.about().orElse("It says nothing of itself."))
                 .write(new LinkedHashMap<>(), html);
         CampaignHtml.section("What is where", html);
-        Run.start(scenario.drawn())
+        Runner.of(scenario)
+                .initialPlacement(scenario.drawn())
                 .ifPresentOrElse(map -> CampaignHtml.cluster(map, html), () -> nodes(html));
         CampaignHtml.section("What it says", html);
         html.raw("<div class=\"card\">");

@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.check.ScenarioChecks;
+import io.faultline.scenario.check.Stranded;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Inputs;
@@ -14,6 +16,7 @@ import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.preset.PresetOverrides;
 import io.faultline.scenario.preset.Presets;
+import io.faultline.scenario.program.ProgramPaths;
 
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -112,7 +115,7 @@ public final class ScenarioParser {
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.fill(filled, inputs);
         boolean hasPrograms = version.isNewest();
-        var system = hasPrograms ? new ProgramPlaces(inputs).fill(preset) : preset;
+        var system = hasPrograms ? new ProgramPaths(inputs).fill(preset) : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
         new ScenarioChecks(binder.bindings(), vocabulary, problems).check();

@@ -1,7 +1,7 @@
 package io.faultline.scenario;
 
-import io.faultline.report.RecordJson;
 import io.faultline.report.goal.Goal;
+import io.faultline.report.json.RecordJson;
 import io.faultline.report.metric.Metric;
 import io.faultline.scenario.format.Component;
 import io.faultline.scenario.format.FormatVersion;

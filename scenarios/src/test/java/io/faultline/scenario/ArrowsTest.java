@@ -1,6 +1,8 @@
 package io.faultline.scenario;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -75,6 +77,11 @@ class ArrowsTest {
                     new Arrow("report", "report.diagnosis"),
                     new Arrow("report.metric", "report"),
                     new Arrow("report.verdict", "report"));
+
+    /// The entry points of `scenario`. They are released, so they stay beside the data that they
+    /// pass to the packages that do the work. No other class of `scenario` may use those packages.
+    private static final List<Class<?>> FACADES =
+            List.of(Run.class, ScenarioParser.class, Judge.class, ScenarioPage.class);
 
     private static final Map<String, Set<String>> ARROWS = arrows();
 
@@ -162,7 +169,16 @@ class ArrowsTest {
     }
 
     private static SliceRule withoutCycles(List<Arrow> known) {
-        var rule = slices().matching(ROOT + "(**)").should().beFreeOfCycles();
+        var rule =
+                slices().matching(ROOT + "(**)")
+                        .should()
+                        .beFreeOfCycles()
+                        .ignoreDependency(
+                                belongToAnyOf(FACADES.toArray(Class<?>[]::new)),
+                                resideInAnyPackage(
+                                        ROOT + "scenario.check",
+                                        ROOT + "scenario.judge",
+                                        ROOT + "scenario.execution"));
         for (var arrow : known) {
             rule =
                     rule.ignoreDependency(

@@ -7,8 +7,8 @@ import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
-import io.faultline.scenario.campaign.Shrink;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.shrink.Shrink;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.FailuresTest.Row;
-import io.faultline.scenario.campaign.Shrink;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.shrink.Shrink;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

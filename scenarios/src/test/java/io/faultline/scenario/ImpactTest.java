@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.report.ImpactWording;
 import io.faultline.report.Result;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.FaultImpact;
 import io.faultline.report.impact.Impact;
+import io.faultline.report.impact.ImpactWording;
 import io.faultline.report.impact.ServiceBack;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;

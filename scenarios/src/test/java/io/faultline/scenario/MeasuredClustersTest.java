@@ -2,8 +2,8 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.report.Quantity;
 import io.faultline.report.chart.Distributions;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.calibrate.Fit;
 import io.faultline.scenario.calibrate.Prediction;
 import io.faultline.scenario.campaign.LocalEngine;

@@ -1,7 +1,6 @@
 package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
@@ -161,15 +160,6 @@ class ProgramRunTest {
                                         + " nodes: [client] } }")
                         .run();
         assertThat(printed(run, "server")).containsExactly("30000");
-    }
-
-    @Test
-    void otherSystemsAreToldThatTheyCannotRunThem() {
-        assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> ProgramJvms.options("Mac OS X"))
-                .withMessageStartingWith(
-                        "faultline: programs run in virtual time on Linux, and not on Mac OS X; run"
-                                + " this in a Linux container: docker run ");
     }
 
     /// Adds a line to its file, and prints what is in it.

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.ProgramRunTest.Talker;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.MainClass;
+import io.faultline.scenario.program.ProgramFiles;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 
-import io.faultline.report.RecordJson;
+import io.faultline.report.json.RecordJson;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;

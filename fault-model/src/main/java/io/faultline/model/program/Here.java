@@ -1,10 +1,10 @@
 package io.faultline.model.program;
 
-import io.faultline.jdk.Jvm;
+import io.faultline.jdk.GuestJvm;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
-import io.faultline.model.jvm.NodePlatform;
+import io.faultline.model.runtime.NodePlatform;
 
 /// What [Kronos] is to the threads of a [Program], whose classes call this in its place.
 public final class Here {
@@ -12,7 +12,7 @@ public final class Here {
     private Here() {}
 
     private static Process process() {
-        return (Process) ((NodePlatform) Jvm.here().platform()).guest();
+        return (Process) ((NodePlatform) GuestJvm.here().platform()).guest();
     }
 
     /// Writes an observation into the trace.
@@ -29,12 +29,12 @@ public final class Here {
 
     /// The time of the run, which the clock of the node need not show.
     public static long currentTime() {
-        return Jvm.here().outside(Kronos::currentTime);
+        return GuestJvm.here().outside(Kronos::currentTime);
     }
 
     /// The random stream of one purpose.
     public static RandomStream random(String name) {
-        return Jvm.here().outside(() -> Kronos.random(name));
+        return GuestJvm.here().outside(() -> Kronos.random(name));
     }
 
     /// Ends the run.

@@ -1,6 +1,6 @@
 package io.faultline.model.program;
 
-import io.faultline.jdk.Jvm;
+import io.faultline.jdk.GuestJvm;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -54,7 +54,7 @@ public final class Logs {
                 new Class<?>[] {type},
                 (_, method, arguments) -> {
                     var level = method.getName().toUpperCase(Locale.ROOT);
-                    if (Jvm.here() == null
+                    if (GuestJvm.here() == null
                             || method.getReturnType() == String.class
                             || method.getDeclaringClass() == Object.class) {
                         return invoke(method, logger, arguments);
@@ -114,14 +114,14 @@ public final class Logs {
 
         @Override
         public boolean isLoggable(Level level) {
-            return Jvm.here() == null
+            return GuestJvm.here() == null
                     ? outside.isLoggable(level)
                     : level.getSeverity() >= Level.INFO.getSeverity();
         }
 
         @Override
         public void log(Level level, ResourceBundle texts, String text, Throwable thrown) {
-            if (Jvm.here() == null) {
+            if (GuestJvm.here() == null) {
                 outside.log(level, texts, text, thrown);
             } else if (isLoggable(level)) {
                 write(level.getName(), name, text, thrown);
@@ -130,7 +130,7 @@ public final class Logs {
 
         @Override
         public void log(Level level, ResourceBundle texts, String format, Object... values) {
-            if (Jvm.here() == null) {
+            if (GuestJvm.here() == null) {
                 outside.log(level, texts, format, values);
             } else if (isLoggable(level)) {
                 var text =
@@ -157,14 +157,14 @@ public final class Logs {
 
         @Override
         public boolean isLoggable(Level level) {
-            return Jvm.here() == null
+            return GuestJvm.here() == null
                     ? outside.isLoggable(level)
                     : level.intValue() >= Level.INFO.intValue();
         }
 
         @Override
         public void log(LogRecord line) {
-            if (Jvm.here() == null) {
+            if (GuestJvm.here() == null) {
                 outside.log(line);
             } else if (isLoggable(line.getLevel())) {
                 var values = line.getParameters();

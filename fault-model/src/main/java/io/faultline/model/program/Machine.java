@@ -1,6 +1,6 @@
 package io.faultline.model.program;
 
-import io.faultline.jdk.Jvm;
+import io.faultline.jdk.GuestJvm;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
@@ -96,7 +96,7 @@ public final class Machine {
     /// How many nanoseconds the clock of the node has counted. Like that of `System.nanoTime`, the
     /// number is for differences, and setting the clock does not change it.
     public long nanoTime() {
-        return Jvm.here().outside(() -> host().clock().counted());
+        return GuestJvm.here().outside(() -> host().clock().counted());
     }
 
     /// Chance, which the seed of the run decides.

@@ -1,6 +1,6 @@
 package io.faultline.model.program;
 
-import io.faultline.jdk.Jvm;
+import io.faultline.jdk.GuestJvm;
 import io.faultline.jdk.Platform;
 import io.faultline.model.cluster.NodeClock;
 
@@ -25,7 +25,7 @@ final class MachineClock extends Clock {
     }
 
     private long shown() {
-        var jvm = Jvm.here();
+        var jvm = GuestJvm.here();
         return jvm == null ? clock.read() : jvm.outside(clock::read);
     }
 

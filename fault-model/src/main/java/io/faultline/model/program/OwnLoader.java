@@ -1,6 +1,6 @@
 package io.faultline.model.program;
 
-import io.faultline.model.jvm.ProgramLoader;
+import io.faultline.model.runtime.ProgramLoader;
 
 import java.io.IOException;
 import java.net.URLClassLoader;

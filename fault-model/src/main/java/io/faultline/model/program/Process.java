@@ -1,6 +1,6 @@
 package io.faultline.model.program;
 
-import io.faultline.jdk.Jvm;
+import io.faultline.jdk.GuestJvm;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
@@ -8,14 +8,14 @@ import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
-import io.faultline.model.jvm.Command;
-import io.faultline.model.jvm.Lines;
-import io.faultline.model.jvm.NodePlatform;
-import io.faultline.model.jvm.ProgramLoader;
 import io.faultline.model.network.Message;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.model.socket.NameService;
-import io.faultline.model.socket.NetworkStack;
+import io.faultline.model.runtime.NodePlatform;
+import io.faultline.model.runtime.OutputObserver;
+import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.ProgramLoader;
+import io.faultline.model.runtime.net.NameService;
+import io.faultline.model.runtime.net.NetworkStack;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,9 +36,9 @@ class Process extends Guest {
     private final MachineDisk disk;
     private final Random random;
     private final NetworkStack network;
-    private final Lines printed = new Lines();
+    private final OutputObserver printed = new OutputObserver();
     private Machine machine;
-    private Jvm jvm;
+    private GuestJvm jvm;
     private ProgramLoader loader;
 
     Process(String name, Node host, World world, Program program) {
@@ -67,7 +67,7 @@ class Process extends Guest {
         machine = new Machine(this, disk, random);
         loader = new ProgramLoader(program.getClass().getClassLoader(), ProgramCalls::replace);
         var command =
-                new Command(
+                new ProcessSpec(
                         host().id(),
                         loader.places(),
                         "",
@@ -78,7 +78,7 @@ class Process extends Guest {
                         Duration.ZERO,
                         Optional.empty());
         jvm =
-                Jvm.start(
+                GuestJvm.start(
                         new NodePlatform(this, command, network, printed::add, this::exited),
                         loader,
                         () -> machine.run((Program) here(program)));

@@ -4,11 +4,11 @@ import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Topology;
-import io.faultline.report.Overlaps;
-import io.faultline.report.Quantity;
 import io.faultline.report.Result;
 import io.faultline.report.chart.Bar.Look;
 import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.diagnosis.Overlaps;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 
 import java.util.ArrayList;

@@ -24,7 +24,6 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.NameRanges;
 import io.faultline.report.chart.ClusterMap.Change;
 import io.faultline.report.chart.ClusterMap.Cut;
 import io.faultline.report.chart.ClusterMap.Look;
@@ -34,6 +33,7 @@ import io.faultline.report.course.Buckets;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Leaders;
 import io.faultline.report.course.Leaders.Lead;
+import io.faultline.report.text.NameRanges;
 
 import java.util.ArrayList;
 import java.util.Collection;

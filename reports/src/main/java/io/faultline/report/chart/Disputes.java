@@ -5,11 +5,11 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.MigrationObserved;
 import io.faultline.model.observation.MigrationObserved.MigrationPromised;
 import io.faultline.model.observation.MigrationObserved.MigrationSettled;
-import io.faultline.report.Overlaps;
-import io.faultline.report.Quantity;
 import io.faultline.report.Result;
 import io.faultline.report.chart.Bar.Look;
 import io.faultline.report.course.Course;
+import io.faultline.report.diagnosis.Overlaps;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package io.faultline.report.chart;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.Location;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.Ranks;
 import io.faultline.report.Result;
+import io.faultline.report.text.Ranks;
 
 import java.util.ArrayList;
 import java.util.Collection;

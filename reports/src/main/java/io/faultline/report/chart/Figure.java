@@ -1,8 +1,8 @@
 package io.faultline.report.chart;
 
 import io.faultline.model.Kind;
-import io.faultline.report.Kinds;
 import io.faultline.report.Result;
+import io.faultline.report.text.Kinds;
 
 import java.util.List;
 

@@ -5,8 +5,8 @@ import io.faultline.model.Kind;
 import io.faultline.model.cluster.Location;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.DownCause;
-import io.faultline.report.Quantity;
 import io.faultline.report.chart.Health.Span;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,10 +7,10 @@ import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.report.Phases;
-import io.faultline.report.Quantity;
 import io.faultline.report.Result;
 import io.faultline.report.chart.Axes.Label;
 import io.faultline.report.chart.Bar.Look;
+import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.axis.AxisLocation;
 import org.jfree.chart.plot.CombinedDomainXYPlot;

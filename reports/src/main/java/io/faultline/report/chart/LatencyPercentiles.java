@@ -1,10 +1,10 @@
 package io.faultline.report.chart;
 
-import io.faultline.report.Quantity;
 import io.faultline.report.Result;
 import io.faultline.report.chart.Axes.Label;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Samples;
+import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
 import org.jfree.chart.ui.RectangleInsets;

@@ -6,8 +6,8 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.RequestObserved.BreakerChanged;
 import io.faultline.model.observation.RequestObserved.BreakerState;
-import io.faultline.report.Ranks;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Ranks;
 
 import java.util.ArrayList;
 import java.util.HashSet;

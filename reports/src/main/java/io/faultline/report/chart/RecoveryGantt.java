@@ -3,10 +3,10 @@ package io.faultline.report.chart;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.Quantity;
 import io.faultline.report.Result;
 import io.faultline.report.chart.Axes.Label;
 import io.faultline.report.chart.Recoveries.Activity;
+import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.plot.CombinedRangeXYPlot;
 import org.jfree.chart.plot.XYPlot;

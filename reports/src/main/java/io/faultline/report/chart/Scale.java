@@ -1,6 +1,6 @@
 package io.faultline.report.chart;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

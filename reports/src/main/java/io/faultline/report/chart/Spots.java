@@ -7,7 +7,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.observation.Observed.PartitionPlaced;
-import io.faultline.report.NameRanges;
+import io.faultline.report.text.NameRanges;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

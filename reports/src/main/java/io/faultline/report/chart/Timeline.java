@@ -4,10 +4,10 @@ import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.DownCause;
-import io.faultline.report.Json;
 import io.faultline.report.Phases;
-import io.faultline.report.Ranks;
 import io.faultline.report.Result;
+import io.faultline.report.json.Json;
+import io.faultline.report.text.Ranks;
 import io.faultline.report.verdict.Answer;
 
 import tools.jackson.core.JsonGenerator;

@@ -4,8 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ViewObserved.ViewInstalled;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.plot.XYPlot;
 

@@ -6,8 +6,8 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
-import io.faultline.report.Ranks;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Ranks;
 import io.faultline.report.verdict.OfTruth;
 
 import java.util.List;

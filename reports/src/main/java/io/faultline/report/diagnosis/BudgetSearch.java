@@ -12,10 +12,10 @@ import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Stretch.Moment;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,10 +19,10 @@ import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.observation.Observed.TransferRerouted;
 import io.faultline.model.recovery.RecoveryPhase;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Truth;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;

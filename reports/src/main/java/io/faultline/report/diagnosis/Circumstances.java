@@ -2,10 +2,9 @@ package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.OfferedLoad;
 import io.faultline.report.Phases;
-import io.faultline.report.Quantity;
 import io.faultline.report.invariant.Rules;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.HealedCore;
 
 import java.time.Duration;

@@ -12,11 +12,11 @@ import io.faultline.model.observation.ElectionObserved.VoteAsked;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Leaders;
 import io.faultline.report.course.Leaders.Lead;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.OfTruth;
 
 import java.time.Duration;

@@ -7,8 +7,8 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Harm;
 
 import java.time.Duration;

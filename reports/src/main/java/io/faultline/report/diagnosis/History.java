@@ -1,11 +1,10 @@
 package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.Quantity;
-import io.faultline.report.Throughput;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.impact.ImpactReader;
+import io.faultline.report.text.Quantity;
 
 import java.util.List;
 import java.util.Optional;

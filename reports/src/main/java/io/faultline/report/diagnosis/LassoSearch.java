@@ -6,10 +6,10 @@ import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Stretch.Moment;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;

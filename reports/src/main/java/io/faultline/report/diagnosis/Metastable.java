@@ -9,11 +9,9 @@ import io.faultline.model.observation.RequestObserved.FailureCause;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
-import io.faultline.report.Quantity;
-import io.faultline.report.Shortfall;
-import io.faultline.report.Throughput;
-import io.faultline.report.Throughput.Usual;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.diagnosis.Throughput.Usual;
+import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -9,7 +9,7 @@ import io.faultline.model.observation.CheckpointObserved.StateRestored;
 import io.faultline.model.observation.JobObserved.JobStarted;
 import io.faultline.model.observation.JobObserved.JobStranded;
 import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.OfTruth;
 
 import java.time.Duration;

@@ -4,14 +4,13 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.NameRanges;
-import io.faultline.report.Overlaps;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.impact.ImpactReader;
 import io.faultline.report.impact.LongOutage;
+import io.faultline.report.text.NameRanges;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.Collections;

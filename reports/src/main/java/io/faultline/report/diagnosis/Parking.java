@@ -10,10 +10,10 @@ import io.faultline.model.observation.Observed.LockReserved;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.RetryScheduled;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Stretch.Moment;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.util.ArrayList;
 import java.util.Comparator;

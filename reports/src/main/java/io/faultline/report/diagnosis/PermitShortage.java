@@ -11,10 +11,9 @@ import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.LockReserved;
 import io.faultline.model.observation.Observed.LockTimedOut;
 import io.faultline.model.observation.Observed.LockWithdrawn;
-import io.faultline.report.Overlaps;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -23,11 +23,11 @@ import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumJudged;
 import io.faultline.model.observation.Observed.RetryScheduled;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Strike;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -18,9 +18,9 @@ import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.QuorumRestored;
 import io.faultline.model.observation.Observed.RefusalCause;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 

@@ -15,8 +15,8 @@ import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.OfTruth;
 
 import java.time.Duration;

@@ -13,9 +13,8 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Overlaps;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
 import java.util.ArrayList;

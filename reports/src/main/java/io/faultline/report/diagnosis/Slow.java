@@ -4,8 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.Quantity;
 import io.faultline.report.goal.AllHealthy;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 

@@ -7,11 +7,10 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.Resumed;
-import io.faultline.report.Overlaps;
-import io.faultline.report.Quantity;
-import io.faultline.report.Ranks;
 import io.faultline.report.diagnosis.Service.Loss;
 import io.faultline.report.diagnosis.Service.Why;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.HashSet;

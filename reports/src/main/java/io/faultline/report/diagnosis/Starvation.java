@@ -13,9 +13,9 @@ import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.recovery.RecoveryPhase;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.faultline.report.goal;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.report.OfferedLoad;
+import io.faultline.report.diagnosis.OfferedLoad;
 import io.faultline.report.verdict.HealedCore;
 
 /// What a goal is judged on.

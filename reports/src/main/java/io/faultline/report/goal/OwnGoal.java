@@ -1,7 +1,7 @@
 package io.faultline.report.goal;
 
 import io.faultline.model.Door;
-import io.faultline.report.Kinds;
+import io.faultline.report.text.Kinds;
 
 /// A goal of your own: the door for kinds that are not part of this program.
 ///

@@ -3,9 +3,9 @@ package io.faultline.report.goal;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
-import io.faultline.report.Quantity;
-import io.faultline.report.Shortfall;
-import io.faultline.report.Throughput;
+import io.faultline.report.diagnosis.Shortfall;
+import io.faultline.report.diagnosis.Throughput;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 

@@ -9,9 +9,9 @@ import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.recovery.RecoveryPhase;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Belief;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.faultline.report.invariant;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.Kinds;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Kinds;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;

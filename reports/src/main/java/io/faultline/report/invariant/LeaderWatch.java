@@ -10,9 +10,9 @@ import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.PeerObserved.OperationsDiscarded;
 import io.faultline.model.observation.PeerObserved.PeersExcluded;
 import io.faultline.model.observation.ViewObserved.ViewInstalled;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Handlers.Pair;
+import io.faultline.report.text.Quantity;
 
 import java.util.Collections;
 import java.util.HashMap;

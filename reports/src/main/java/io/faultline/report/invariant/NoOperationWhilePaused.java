@@ -8,8 +8,8 @@ import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.Quiesced;
 import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import java.util.HashSet;
 import java.util.NavigableMap;

@@ -2,8 +2,8 @@ package io.faultline.report.invariant;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.Door;
-import io.faultline.report.Kinds;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Kinds;
 
 import java.util.List;
 

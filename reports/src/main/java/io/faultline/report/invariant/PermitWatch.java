@@ -13,8 +13,8 @@ import io.faultline.model.observation.Observed.LockWithdrawn;
 import io.faultline.model.observation.Observed.QuorumJudged;
 import io.faultline.model.observation.Observed.RefusalCause;
 import io.faultline.model.recovery.RecoverySettings.InProgress;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,8 +9,8 @@ import io.faultline.model.observation.Observed.LockRefused;
 import io.faultline.model.observation.Observed.LockReserved;
 import io.faultline.model.observation.Observed.Queued;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import java.util.HashSet;
 import java.util.TreeSet;

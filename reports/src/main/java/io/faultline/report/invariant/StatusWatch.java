@@ -15,8 +15,8 @@ import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.recovery.RecoveryPhase;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Course;
+import io.faultline.report.text.Quantity;
 
 import java.util.HashMap;
 import java.util.HashSet;

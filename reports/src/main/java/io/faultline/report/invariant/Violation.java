@@ -2,7 +2,7 @@ package io.faultline.report.invariant;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.List;
 

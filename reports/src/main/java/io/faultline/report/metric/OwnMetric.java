@@ -1,7 +1,7 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.Kinds;
+import io.faultline.report.text.Kinds;
 
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.faultline.report.verdict;
 
-import io.faultline.report.Json;
-import io.faultline.report.Printable;
+import io.faultline.report.json.Json;
+import io.faultline.report.text.Printable;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;

@@ -3,7 +3,7 @@ package io.faultline.report.verdict;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -14,10 +14,10 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
-import io.faultline.report.Quantity;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Strike;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.faultline.report.verdict;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.report.Printable;
+import io.faultline.report.text.Printable;
 
 import java.util.OptionalInt;
 

@@ -1,12 +1,12 @@
 package io.faultline.report.verdict;
 
-import io.faultline.report.Quantity;
 import io.faultline.report.metric.Frequency;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metric.Family;
 import io.faultline.report.metric.Part;
 import io.faultline.report.metric.Statistic;
+import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 import java.util.Map;

@@ -34,7 +34,6 @@ import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumJudged;
 import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.Resumed;
-import io.faultline.report.OfferedLoad;
 import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;

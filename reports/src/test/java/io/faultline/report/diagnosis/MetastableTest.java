@@ -9,9 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.OperationCompleted;
-import io.faultline.report.OfferedLoad;
-import io.faultline.report.OfferedLoad.Level;
-import io.faultline.report.Throughput.Usual;
+import io.faultline.report.diagnosis.OfferedLoad.Level;
+import io.faultline.report.diagnosis.Throughput.Usual;
 
 import org.junit.jupiter.api.Test;
 

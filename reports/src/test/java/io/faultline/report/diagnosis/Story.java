@@ -20,7 +20,6 @@ import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.model.recovery.RecoverySettings.OnPauseTimeout;
-import io.faultline.report.OfferedLoad;
 import io.faultline.report.Phases;
 import io.faultline.report.ThreeRegions;
 import io.faultline.report.TraceBuilder;

@@ -6,7 +6,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.worker.Running;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

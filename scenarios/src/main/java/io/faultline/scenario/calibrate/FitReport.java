@@ -2,10 +2,10 @@ package io.faultline.scenario.calibrate;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.Html;
-import io.faultline.report.JsonObject;
-import io.faultline.report.Quantity;
 import io.faultline.report.chart.Distributions;
+import io.faultline.report.html.Html;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,11 +1,11 @@
 package io.faultline.scenario.calibrate;
 
 import io.faultline.report.metric.Samples;
-import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.program.OwnCode;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

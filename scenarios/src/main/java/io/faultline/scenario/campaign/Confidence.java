@@ -102,7 +102,7 @@ public record Confidence(double low, double high) {
         return Math.sqrt(squares / (values.length - 1));
     }
 
-    static double mean(double[] values) {
+    public static double mean(double[] values) {
         double sum = 0;
         for (double value : values) {
             sum += value;

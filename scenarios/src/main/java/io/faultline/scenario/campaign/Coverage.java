@@ -58,7 +58,7 @@ public record Coverage(SortedMap<String, SortedMap<String, Long>> runs) {
             EnumSet.of(RecoveryPhase.COMPLETE, RecoveryPhase.FAILED);
 
     /// Nothing.
-    static final Coverage NONE = new Coverage(new TreeMap<>());
+    public static final Coverage NONE = new Coverage(new TreeMap<>());
 
     public Coverage {
         var copy = new TreeMap<String, SortedMap<String, Long>>();
@@ -280,7 +280,7 @@ public record Coverage(SortedMap<String, SortedMap<String, Long>> runs) {
 
     /// The kinds of faults and phases that were hit together here, and not in `other`: `crash and
     /// rebalancing`.
-    List<String> newTo(Coverage other) {
+    public List<String> newTo(Coverage other) {
         return runs.entrySet().stream()
                 .flatMap(row ->
                         row.getValue().keySet().stream()

@@ -23,23 +23,23 @@ import java.util.stream.IntStream;
 /// A scenario file as a tree in which anything can be changed, whatever it means.
 ///
 /// @param root the top level
-record Draft(Mapping root) {
+public record Draft(Mapping root) {
 
     private static final Place NOWHERE = Place.whole("");
 
     /// A place in the tree: keys, and positions in lists.
-    record Path(List<Object> steps) {
+    public record Path(List<Object> steps) {
 
-        Path {
+        public Path {
             steps = List.copyOf(steps);
         }
 
-        static Path of(Object... steps) {
+        public static Path of(Object... steps) {
             return new Path(List.of(steps));
         }
 
         /// Reads a path as [#toString] writes it: `faults[2].crash`.
-        static Path parse(String text) {
+        public static Path parse(String text) {
             return new Path(
                     Arrays.stream(text.replace("[", ".[").split("\\."))
                             .filter(step -> !step.isEmpty())
@@ -50,13 +50,13 @@ record Draft(Mapping root) {
                             .toList());
         }
 
-        Path then(Object step) {
+        public Path then(Object step) {
             var longer = new ArrayList<>(steps);
             longer.add(step);
             return new Path(longer);
         }
 
-        boolean isBelow(String key) {
+        public boolean isBelow(String key) {
             return !steps.isEmpty() && steps.getFirst().equals(key);
         }
 
@@ -70,16 +70,16 @@ record Draft(Mapping root) {
     }
 
     /// Reads a file that is known to be right.
-    static Draft of(String text) {
+    public static Draft of(String text) {
         return new Draft((Mapping) YamlReader.read("", text, new Problems()).orElseThrow());
     }
 
-    String yaml() {
+    public String yaml() {
         return YamlWriter.write(root);
     }
 
     /// What is at a place.
-    Optional<Yaml> at(Path path) {
+    public Optional<Yaml> at(Path path) {
         Optional<Yaml> at = Optional.of(root);
         for (var step : path.steps()) {
             at = at.flatMap(node -> child(node, step));
@@ -97,19 +97,19 @@ record Draft(Mapping root) {
     }
 
     /// The text at a place, if it is a scalar.
-    Optional<String> text(Path path) {
+    public Optional<String> text(Path path) {
         return at(path).filter(Scalar.class::isInstance).map(scalar -> ((Scalar) scalar).text());
     }
 
     /// How many entries the list at a place has; 0 if there is none.
-    int size(Path path) {
+    public int size(Path path) {
         return at(path).filter(Sequence.class::isInstance)
                 .map(list -> ((Sequence) list).items().size())
                 .orElse(0);
     }
 
     /// Every place that has something, those that contain others before them.
-    List<Path> paths() {
+    public List<Path> paths() {
         var paths = new ArrayList<Path>();
         collect(root, Path.of(), paths);
         return paths;
@@ -135,12 +135,12 @@ record Draft(Mapping root) {
     }
 
     /// The same with another text at a place where there is a scalar.
-    Draft with(Path path, String text) {
+    public Draft with(Path path, String text) {
         return changed(path, old -> new Scalar(NOWHERE, text, ((Scalar) old).type()));
     }
 
     /// The same with a list of texts at a place where there is something else.
-    Draft withList(Path path, List<String> texts) {
+    public Draft withList(Path path, List<String> texts) {
         return changed(
                 path,
                 _ ->
@@ -153,7 +153,7 @@ record Draft(Mapping root) {
     }
 
     /// The same with an entry first in a mapping, in place of some others.
-    Draft withEntry(Path path, String key, String text, Set<String> instead) {
+    public Draft withEntry(Path path, String key, String text, Set<String> instead) {
         return changed(
                 path,
                 node -> {
@@ -171,7 +171,7 @@ record Draft(Mapping root) {
     }
 
     /// The same without what is at a place.
-    Draft without(Path path) {
+    public Draft without(Path path) {
         var last = path.steps().getLast();
         var parent = new Path(path.steps().subList(0, path.steps().size() - 1));
         if (last instanceof Integer index) {
@@ -190,7 +190,7 @@ record Draft(Mapping root) {
     }
 
     /// The same without some entries of a list.
-    Draft without(Path path, int from, int to) {
+    public Draft without(Path path, int from, int to) {
         return changed(
                 path,
                 node -> {
@@ -206,7 +206,7 @@ record Draft(Mapping root) {
 
     /// The same with every scalar's text changed. Of several in a list that become the same one,
     /// the first stays.
-    Draft renamed(UnaryOperator<String> change) {
+    public Draft renamed(UnaryOperator<String> change) {
         return new Draft((Mapping) renamed(root, change));
     }
 

@@ -4,7 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.Json;
+import io.faultline.report.json.Json;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;

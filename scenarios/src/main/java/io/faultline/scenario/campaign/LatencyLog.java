@@ -7,6 +7,7 @@ import io.faultline.report.metric.Samples;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
 
 /// `latencies.hlog`: every latency of a campaign as one distribution over all seeds, in the log
@@ -15,24 +16,24 @@ import java.util.SequencedMap;
 ///
 /// @param version that of this program
 /// @param byTag the distributions
-record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
+public record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
 
-    static final String NAME = "latencies.hlog";
+    public static final String NAME = "latencies.hlog";
 
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /// That of a search.
-    static LatencyLog of(String version, Summary summary) {
-        var byTag = new LinkedHashMap<String, Samples>();
-        add(summary.measurements(), "", byTag);
-        return new LatencyLog(version, byTag);
+    /// Creates the log of a search.
+    public static LatencyLog of(String version, SequencedMap<String, Measurement> measurements) {
+        return ofCells(version, new LinkedHashMap<>(Map.of("", measurements)));
     }
 
-    /// That of a sweep.
-    static LatencyLog of(String version, SweepCells cells) {
+    /// Creates the log of a sweep.
+    ///
+    /// @param byCell the measurements of each cell, by its tag
+    public static LatencyLog ofCells(
+            String version, SequencedMap<String, SequencedMap<String, Measurement>> byCell) {
         var byTag = new LinkedHashMap<String, Samples>();
-        cells.runnable()
-                .forEach(found -> add(found.pooled(), "cell:" + found.cell().number(), byTag));
+        byCell.forEach((cell, measurements) -> add(measurements, cell, byTag));
         return new LatencyLog(version, byTag);
     }
 
@@ -57,7 +58,7 @@ record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
         return HistogramLogs.tag(whole);
     }
 
-    void write(OutputStream out) throws IOException {
+    public void write(OutputStream out) throws IOException {
         HistogramLogs.print(
                 out,
                 print -> {

@@ -32,9 +32,9 @@ public final class LocalEngine implements Engine {
         return threads;
     }
 
-    /// Has the timelines of the first failures written while runs are made.
-    public void write(FirstTimelines timelines) {
-        worker.showTo(timelines::look);
+    /// Passes each finished run to a viewer, before its trace is discarded.
+    public void showTo(BiConsumer<RunRecord, Run> viewer) {
+        worker.showTo(viewer);
     }
 
     @Override

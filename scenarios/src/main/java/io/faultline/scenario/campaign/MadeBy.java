@@ -37,7 +37,7 @@ public record MadeBy(List<String> versions) {
     }
 
     /// Reads what [#toString] has written.
-    static MadeBy read(String versions) {
+    public static MadeBy read(String versions) {
         return new MadeBy(List.of(versions.split(AND)));
     }
 

@@ -42,7 +42,7 @@ public final class PlanText {
     /// What the runs of a scenario depend on, with every setting of today. Whether it asks for all
     /// promises says only how a run is judged: files of faultline/v1 ask for all, and the same
     /// scenarios of the catalogue today for those that they name. What it is `about` is for people.
-    static String ofRuns(String scenario) {
+    public static String ofRuns(String scenario) {
         return ABOUT.matcher(inFull(scenario).replace("promises: all", "promises: named"))
                 .replaceFirst("");
     }
@@ -50,7 +50,7 @@ public final class PlanText {
     /// A scenario with every setting of today. The comments at its top stay: they say which values
     /// its parameters had. A text that cannot be read stays as it is, and so differs from all that
     /// can.
-    static String inFull(String scenario) {
+    public static String inFull(String scenario) {
         var comments =
                 scenario.lines()
                         .takeWhile(line -> line.startsWith("#"))
@@ -67,7 +67,7 @@ public final class PlanText {
     }
 
     /// Whether two texts are one scenario, whatever they say of its parameters.
-    static boolean isSame(String scenario, String other) {
+    public static boolean isSame(String scenario, String other) {
         return withoutComments(scenario).equals(withoutComments(other));
     }
 
@@ -79,7 +79,7 @@ public final class PlanText {
 
     /// The settings of a scenario, by their paths: `protocol.detector.suspect`, `faults[0].at`.
     /// Nothing if it is none.
-    static SequencedMap<String, String> settings(String scenario) {
+    public static SequencedMap<String, String> settings(String scenario) {
         var settings = new LinkedHashMap<String, String>();
         YamlReader.read("", scenario, new Problems()).ifPresent(tree -> add(settings, "", tree));
         return settings;

@@ -87,7 +87,7 @@ public final class RunLog implements AutoCloseable {
     }
 
     /// Has it keep a folder as long as it is open.
-    RunLog with(FolderLock lock) {
+    public RunLog with(FolderLock lock) {
         folder = Optional.of(lock);
         return this;
     }
@@ -95,7 +95,7 @@ public final class RunLog implements AutoCloseable {
     /// Looks for a run in a log that another process may be writing.
     ///
     /// @throws DamagedResults if its record is
-    static Optional<RunRecord> find(Path file, long seed) throws IOException {
+    public static Optional<RunRecord> find(Path file, long seed) throws IOException {
         try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             return lines.filter(line -> key(line).filter(key -> key.seed() == seed).isPresent())
                     .findFirst()
@@ -105,7 +105,7 @@ public final class RunLog implements AutoCloseable {
     }
 
     /// The seeds in a log that another process may be writing.
-    static Seeds seeds(Path file) throws IOException {
+    public static Seeds seeds(Path file) throws IOException {
         try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             return Seeds.of(lines.flatMap(line -> key(line).stream()).map(Key::seed).toList());
         }
@@ -142,7 +142,7 @@ public final class RunLog implements AutoCloseable {
     }
 
     /// Removes the records of runs that the machine ended, so that they are run again.
-    static void dropProvisional(Path file) throws IOException {
+    public static void dropProvisional(Path file) throws IOException {
         try (var log = open(file)) {
             if (log.provisional.isEmpty()) {
                 return;

@@ -4,16 +4,16 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
 import io.faultline.model.observation.Observed.FaultTookEffect;
-import io.faultline.report.Printable;
-import io.faultline.report.Quantity;
-import io.faultline.report.RecordJson;
 import io.faultline.report.impact.Impact;
+import io.faultline.report.json.RecordJson;
 import io.faultline.report.metric.Frequency;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Most;
 import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
@@ -85,7 +85,7 @@ public record RunRecord(
     public static final int BROKEN_DOWN = 70;
 
     /// In place of a fingerprint.
-    static final String NOTHING = "0".repeat(64);
+    public static final String NOTHING = "0".repeat(64);
 
     /// From bad to better; see [#worse].
     private static final List<Integer> PRECEDENCE =
@@ -192,7 +192,7 @@ public record RunRecord(
     }
 
     /// This record, unless a second run of the same went differently: then one that says so.
-    RunRecord comparedWith(RunRecord second) {
+    public RunRecord comparedWith(RunRecord second) {
         return comparedWith(second, "a second time");
     }
 
@@ -260,7 +260,7 @@ public record RunRecord(
     }
 
     /// A smaller number for a graver exit code.
-    static int gravity(int exitCode) {
+    public static int gravity(int exitCode) {
         return PRECEDENCE.indexOf(exitCode);
     }
 
@@ -325,7 +325,7 @@ public record RunRecord(
         };
     }
 
-    static String packed(byte[] bytes) {
+    public static String packed(byte[] bytes) {
         var deflated = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(deflated)) {
             out.write(bytes);

@@ -1,7 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.scenario.Run;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.worker.Running;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

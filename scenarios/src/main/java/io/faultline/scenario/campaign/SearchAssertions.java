@@ -1,8 +1,8 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.model.Changed;
-import io.faultline.report.JsonObject;
-import io.faultline.report.Quantity;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /// @param runs how many runs satisfied each, by name
 public record SearchAssertions(SortedMap<String, Long> runs) {
 
-    static final SearchAssertions NONE = new SearchAssertions(new TreeMap<>());
+    public static final SearchAssertions NONE = new SearchAssertions(new TreeMap<>());
 
     public SearchAssertions {
         runs = Collections.unmodifiableSortedMap(new TreeMap<>(runs));
@@ -47,7 +47,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
                 : judgement;
     }
 
-    SearchAssertions merge(SearchAssertions other) {
+    public SearchAssertions merge(SearchAssertions other) {
         if (other.runs.isEmpty()) {
             return this;
         }
@@ -57,12 +57,12 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     }
 
     /// Those that no run satisfied.
-    List<String> unsatisfied() {
+    public List<String> unsatisfied() {
         return runs.keySet().stream().filter(name -> runs.get(name) == 0).toList();
     }
 
     /// A sentence about all of them; nothing if there are none.
-    Optional<String> sentence() {
+    public Optional<String> sentence() {
         var missing = unsatisfied();
         return Optional.of(
                         "%s of %s satisfied by some run%s"
@@ -75,7 +75,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
                 .filter(_ -> !runs.isEmpty());
     }
 
-    Optional<List<JsonObject>> json() {
+    public Optional<List<JsonObject>> json() {
         return Optional.of(
                         runs.entrySet().stream()
                                 .map(it ->

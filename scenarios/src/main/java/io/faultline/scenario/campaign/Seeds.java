@@ -51,7 +51,7 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
     /// where it was.
     ///
     /// @param times how often they were dealt out before
-    Seeds dealtAgain(int times) {
+    public Seeds dealtAgain(int times) {
         long before = Math.multiplyExact(part(1, 1).count(), times);
         return part(Math.floorMod(part - 1 - before, parts) + 1, parts);
     }

@@ -8,7 +8,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
-import io.faultline.scenario.jvm.LostJvmException;
+import io.faultline.scenario.worker.LostJvmException;
 
 import java.util.Comparator;
 import java.util.Optional;
@@ -116,7 +116,7 @@ public record Signature(String text) {
 
     /// Whether the machine ended the run, and not its scenario and seed: it took too long, memory
     /// was full, or its JVM was killed.
-    boolean isProvisional() {
+    public boolean isProvisional() {
         return equals(TIMED_OUT)
                 || text.endsWith(": " + Run.FITS_INTO_MEMORY)
                 || text.startsWith("broken down: " + LostJvmException.class.getSimpleName());

@@ -1,7 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.model.Probability;
-import io.faultline.report.RecordJson;
+import io.faultline.report.json.RecordJson;
 import io.faultline.scenario.Alteration;
 
 import java.time.Duration;

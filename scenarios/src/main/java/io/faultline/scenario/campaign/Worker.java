@@ -4,13 +4,14 @@ import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.Changed;
 import io.faultline.scenario.Judge;
-import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.worker.Running;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -119,14 +120,14 @@ public final class Worker {
             var again = result(second);
             first = first.flatMap(one -> again.map(one::comparedWith));
         }
-        if (task.search().isPresent()
-                && first.filter(fresh::isNeeded).isPresent()
-                && Run.isElsewhere(scenario(task))) {
-            var failure = first.get();
-            return again(task, options(task).inFreshJvm())
-                    .map(rerun -> fresh.compare(failure, rerun));
+        if (task.search().isEmpty() || first.filter(fresh::isNeeded).isEmpty()) {
+            return first;
         }
-        return first;
+        var failure = first.get();
+        return Runner.of(scenario(task))
+                .isolated(options(task))
+                .map(options -> again(task, options).map(rerun -> fresh.compare(failure, rerun)))
+                .orElse(first);
     }
 
     private Optional<RunRecord> again(Task task, Run.Options options) {
@@ -178,7 +179,7 @@ public final class Worker {
     /// Makes a run of a scenario whose classes the thread finds, as [#make(Task, Function)].
     public <T> Optional<T> make(
             Scenario scenario, Run.Options options, Function<Run, T> reduction) {
-        boolean isAlone = threads == 1 || Run.isElsewhere(scenario);
+        boolean isAlone = threads == 1 || !Runner.of(scenario).sharesHeap();
         var first = make(scenario, options, reduction, isAlone, company.readLock());
         return first.lackedMemory()
                 ? make(scenario, options, reduction, true, company.writeLock()).kept()

@@ -1,8 +1,8 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Quantity;
 import io.faultline.report.WholeFile;
 import io.faultline.report.metric.Metric;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.calibrate.BetterFit;
 import io.faultline.scenario.calibrate.Fit;

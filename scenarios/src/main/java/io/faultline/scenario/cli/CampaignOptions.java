@@ -1,12 +1,12 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.ShellWords;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
-import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.LostEngine;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.campaign.UnfinishedPage;
+import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.UnfinishedPage;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

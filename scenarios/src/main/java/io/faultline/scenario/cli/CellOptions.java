@@ -1,17 +1,17 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Quantity;
-import io.faultline.scenario.OwnCode;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Written;
-import io.faultline.scenario.campaign.Axis;
-import io.faultline.scenario.campaign.Constraints;
-import io.faultline.scenario.campaign.Sampler;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.Sweep;
-import io.faultline.scenario.campaign.SystemAxes;
 import io.faultline.scenario.preset.PresetOverrides;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.sweep.Axis;
+import io.faultline.scenario.sweep.Constraints;
+import io.faultline.scenario.sweep.Sampler;
+import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.sweep.SystemAxes;
 
 import picocli.CommandLine.Option;
 

@@ -5,13 +5,13 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Written;
-import io.faultline.scenario.campaign.Axis;
 import io.faultline.scenario.campaign.Campaign;
-import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.campaign.Sweep;
-import io.faultline.scenario.campaign.SweepReport.Fault;
+import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.sweep.Axis;
+import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.sweep.SweepReport.Fault;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

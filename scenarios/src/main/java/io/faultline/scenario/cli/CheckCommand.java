@@ -1,13 +1,13 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.JsonObject;
-import io.faultline.report.Quantity;
-import io.faultline.scenario.Run;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.campaign.Repetition;
-import io.faultline.scenario.campaign.Repetition.Divergence;
-import io.faultline.scenario.campaign.Repetition.Happening;
-import io.faultline.scenario.campaign.Repetition.Side;
+import io.faultline.scenario.execution.DeterminismCheck;
+import io.faultline.scenario.execution.DeterminismCheck.Divergence;
+import io.faultline.scenario.execution.DeterminismCheck.Happening;
+import io.faultline.scenario.execution.DeterminismCheck.Side;
+import io.faultline.scenario.execution.Runner;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,13 +83,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private int repeat(Scenario scenario) {
         var replay = "./faultline run " + source.arguments() + " --seed " + scenario.seed();
-        var repetition =
-                Run.isElsewhere(scenario)
-                        ? Repetition.elsewhere(agenda ->
-                                Run.of(scenario, new Run.Options(replay, "").on(agenda)).remains())
-                        : Repetition.of(
-                                agenda -> Run.ready(scenario, replay, agenda),
-                                simulation -> Run.finish(scenario, simulation));
+        var repetition = Runner.of(scenario).checkDeterminism(scenario, replay);
         if (json) {
             print(json(scenario, repetition));
         } else {
@@ -105,7 +99,7 @@ final class CheckCommand implements Callable<Integer> {
         return repetition.isSame() ? Exit.OK : Exit.NOT_REPEATABLE;
     }
 
-    private void say(Scenario scenario, Repetition repetition) {
+    private void say(Scenario scenario, DeterminismCheck repetition) {
         var out = spec.commandLine().getOut();
         var run = scenario.name() + ", seed " + scenario.seed();
         if (repetition.isSame()) {
@@ -115,7 +109,7 @@ final class CheckCommand implements Callable<Integer> {
         out.println(run + ": different");
         out.println("  first   " + words(repetition.first()));
         out.println("  second  " + words(repetition.second()));
-        if (repetition.event().isEmpty() && !Run.isElsewhere(scenario)) {
+        if (repetition.event().isEmpty() && repetition.comparedEvents()) {
             out.println("no event differed when both were run once more, side by side");
         }
         repetition.event().ifPresent(at -> say("event", at));
@@ -142,7 +136,7 @@ final class CheckCommand implements Callable<Integer> {
         return happening.map(Happening::toString).orElse("nothing: the run was over");
     }
 
-    private static JsonObject json(Scenario scenario, Repetition repetition) {
+    private static JsonObject json(Scenario scenario, DeterminismCheck repetition) {
         return new JsonObject()
                 .with("scenario", scenario.name())
                 .with("seed", scenario.seed())

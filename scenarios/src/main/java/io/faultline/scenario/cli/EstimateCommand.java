@@ -1,16 +1,16 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.JsonObject;
-import io.faultline.report.Quantity;
-import io.faultline.report.ShellWords;
 import io.faultline.report.WholeFile;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Confidence;
-import io.faultline.scenario.campaign.UnfinishedPage;
 import io.faultline.scenario.estimate.Ascents;
 import io.faultline.scenario.estimate.Estimate;
 import io.faultline.scenario.estimate.EstimatePage;
 import io.faultline.scenario.estimate.Peril;
+import io.faultline.scenario.store.UnfinishedPage;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Launcher;
-import io.faultline.report.Quantity;
 import io.faultline.report.WholeFile;
+import io.faultline.report.text.Launcher;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.StabilisationBound;
 import io.faultline.scenario.campaign.LocalEngine;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.ShellWords;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.preset.Presets;
 

@@ -1,7 +1,7 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.JsonObject;
-import io.faultline.report.Quantity;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.lint.Contradiction.Setting;
 import io.faultline.scenario.lint.Remedy;

@@ -1,14 +1,14 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Launcher;
-import io.faultline.report.ShellWords;
+import io.faultline.report.text.Launcher;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.FolderLock;
 import io.faultline.scenario.format.Names;
-import io.faultline.scenario.jvm.LostJvmException;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.worker.LostJvmException;
 
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;

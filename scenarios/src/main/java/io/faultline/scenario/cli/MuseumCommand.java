@@ -1,6 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Columns;
 import io.faultline.scenario.museum.DefectPage;
 import io.faultline.scenario.museum.Exhibit;

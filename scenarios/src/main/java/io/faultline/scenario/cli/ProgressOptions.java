@@ -1,6 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Launcher;
+import io.faultline.report.text.Launcher;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

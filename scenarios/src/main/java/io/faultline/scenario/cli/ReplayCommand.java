@@ -3,10 +3,10 @@ package io.faultline.scenario.cli;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
-import io.faultline.report.JsonObject;
 import io.faultline.report.Narration;
-import io.faultline.report.Printable;
-import io.faultline.report.Quantity;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
 
 import picocli.CommandLine.Command;

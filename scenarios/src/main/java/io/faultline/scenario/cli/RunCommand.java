@@ -1,22 +1,22 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.model.jvm.Refusal;
+import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.report.JUnitXml;
-import io.faultline.report.Launcher;
-import io.faultline.report.Printable;
-import io.faultline.report.Quantity;
 import io.faultline.report.Report;
 import io.faultline.report.TextSummary;
 import io.faultline.report.WholeFile;
+import io.faultline.report.text.Launcher;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.FileText;
-import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
-import io.faultline.scenario.campaign.BuildManifest;
-import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.FolderLock;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.store.BuildManifest;
+import io.faultline.scenario.store.CampaignFolder;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -187,7 +187,8 @@ final class RunCommand implements Callable<Integer> {
 
     /// Says what can be done next about a run that went wrong.
     private void hint(Run run, Path results) throws IOException {
-        if (run.failure().map(Throwable::getCause).orElse(null) instanceof Refusal) {
+        if (run.failure().map(Throwable::getCause).orElse(null)
+                instanceof UnsupportedInSimulation) {
             return; // What it does is known.
         }
         boolean violated = run.result().verdict().answer() == Answer.VIOLATED;
@@ -201,7 +202,7 @@ final class RunCommand implements Callable<Integer> {
 
     private int brokenDown(Exception failure) {
         var err = spec.commandLine().getErr();
-        if (failure.getCause() instanceof Refusal refusal) {
+        if (failure.getCause() instanceof UnsupportedInSimulation refusal) {
             err.println("faultline: " + Printable.of(refusal.getMessage()));
             return Exit.INVALID_SCENARIO;
         }

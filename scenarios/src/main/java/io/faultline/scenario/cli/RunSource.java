@@ -4,8 +4,8 @@ import io.faultline.model.Kind;
 import io.faultline.report.Result;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.campaign.BuildManifest;
-import io.faultline.scenario.campaign.Recorded;
+import io.faultline.scenario.store.BuildManifest;
+import io.faultline.scenario.store.Recorded;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,7 +1,7 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.campaign.BuildManifest;
+import io.faultline.scenario.store.BuildManifest;
 
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,13 +1,13 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.ShellWords;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.ClassPath;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Written;
+import io.faultline.scenario.program.ClassPath;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

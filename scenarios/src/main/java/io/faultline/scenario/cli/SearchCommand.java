@@ -1,21 +1,21 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.model.Probability;
-import io.faultline.report.Launcher;
-import io.faultline.report.Quantity;
-import io.faultline.scenario.OwnCode;
-import io.faultline.scenario.Run;
+import io.faultline.report.text.Launcher;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
-import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.Engine;
-import io.faultline.scenario.campaign.FirstTimelines;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.campaign.Search;
-import io.faultline.scenario.campaign.SearchReport;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.Shrinks;
+import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.search.Search;
+import io.faultline.scenario.search.SearchReport;
+import io.faultline.scenario.search.Shrinks;
+import io.faultline.scenario.store.CampaignFolder;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,7 +169,7 @@ final class SearchCommand implements Callable<Integer> {
         long start = System.nanoTime();
         var version = folder.madeBy().toString();
         var timelines = new FirstTimelines(folder.path(), Version.text());
-        here.write(timelines);
+        here.showTo(timelines::look);
         var campaign = new Campaign(search, log, engine, plan.budget());
         return campaigns.run(
                 campaign,
@@ -213,11 +213,8 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     private Optional<Duration> runTimeout(Scenario scenario) {
-        if (runTimeout != null || !Run.isElsewhere(scenario)) {
-            return Optional.ofNullable(runTimeout);
-        }
-        long seconds = budget == null ? Long.MAX_VALUE : budget.toSeconds();
-        return Optional.of(Duration.ofSeconds(Math.clamp(seconds, 60, 600)));
+        return Optional.ofNullable(runTimeout)
+                .or(() -> Runner.of(scenario).defaultTimeout(Optional.ofNullable(budget)));
     }
 
     private Duration shrinkBudget() {

@@ -1,9 +1,9 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.scenario.campaign.CampaignFolder;
-import io.faultline.scenario.campaign.FirstTimelines;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.store.CampaignFolder;
 
 import picocli.CommandLine.Option;
 

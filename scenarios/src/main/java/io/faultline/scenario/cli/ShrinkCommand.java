@@ -1,13 +1,13 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Launcher;
-import io.faultline.report.Quantity;
-import io.faultline.report.ShellWords;
+import io.faultline.report.text.Launcher;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.campaign.FolderLock;
-import io.faultline.scenario.campaign.Shrink;
-import io.faultline.scenario.campaign.ShrinkReport;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.shrink.Shrink;
+import io.faultline.scenario.shrink.ShrinkReport;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

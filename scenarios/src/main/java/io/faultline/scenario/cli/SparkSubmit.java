@@ -1,8 +1,8 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Launcher;
+import io.faultline.report.text.Launcher;
 import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.jvm.Signals;
+import io.faultline.scenario.worker.Signals;
 
 import java.io.File;
 import java.io.IOException;

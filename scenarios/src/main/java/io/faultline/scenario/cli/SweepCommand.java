@@ -1,10 +1,10 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Quantity;
-import io.faultline.scenario.campaign.CampaignFolder;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.campaign.Sweep;
-import io.faultline.scenario.campaign.SweepReport;
+import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.sweep.SweepReport;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

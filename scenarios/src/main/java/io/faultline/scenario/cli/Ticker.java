@@ -1,6 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.scenario.jvm.Signals;
+import io.faultline.scenario.worker.Signals;
 
 import java.io.IOException;
 import java.io.PrintWriter;

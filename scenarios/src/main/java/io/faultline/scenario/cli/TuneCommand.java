@@ -1,14 +1,14 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.Quantity;
 import io.faultline.report.WholeFile;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Campaign;
-import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.SystemAxes;
 import io.faultline.scenario.lint.Rule;
+import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.sweep.SystemAxes;
 import io.faultline.scenario.tune.Cost;
 import io.faultline.scenario.tune.Goal;
 import io.faultline.scenario.tune.Tuning;

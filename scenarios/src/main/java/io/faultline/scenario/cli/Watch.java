@@ -2,9 +2,9 @@ package io.faultline.scenario.cli;
 
 import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.worker.Running;
 
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.compare;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.compare.Figure.Unit;
 
 import java.util.regex.Pattern;

@@ -1,14 +1,14 @@
 package io.faultline.scenario.compare;
 
 import io.faultline.model.Kind;
-import io.faultline.report.Quantity;
 import io.faultline.report.metric.Statistic;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.RunRecord;
-import io.faultline.scenario.campaign.StoredRuns;
-import io.faultline.scenario.campaign.StoredRuns.Made;
-import io.faultline.scenario.campaign.StoredRuns.Row;
 import io.faultline.scenario.compare.ChangeCondition.Answer;
 import io.faultline.scenario.compare.Pairing.Cells;
+import io.faultline.scenario.store.StoredRuns;
+import io.faultline.scenario.store.StoredRuns.Made;
+import io.faultline.scenario.store.StoredRuns.Row;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What differs between two results, and whether the second are worse. docs/guide/compare.md says how
-/// that is decided.
+/// What differs between two results, and whether the second are worse. docs/guide/compare.md says
+/// how that is decided.
 public final class Comparison {
 
     /// How often chance is taken for a difference: in this share of all comparisons at most,

@@ -1,9 +1,9 @@
 package io.faultline.scenario.compare;
 
-import io.faultline.report.JsonObject;
+import io.faultline.report.json.JsonObject;
 import io.faultline.scenario.campaign.Confidence;
-import io.faultline.scenario.campaign.StoredRuns;
 import io.faultline.scenario.compare.Comparison.Failures;
+import io.faultline.scenario.store.StoredRuns;
 
 import java.util.ArrayList;
 import java.util.List;

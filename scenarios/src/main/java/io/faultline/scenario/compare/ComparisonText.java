@@ -1,12 +1,12 @@
 package io.faultline.scenario.compare;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.StoredRuns;
 import io.faultline.scenario.compare.ChangeCondition.Answer;
 import io.faultline.scenario.compare.Comparison.Failures;
 import io.faultline.scenario.compare.Comparison.Outcome;
 import io.faultline.scenario.compare.Comparison.Setting;
+import io.faultline.scenario.store.StoredRuns;
 
 import java.util.ArrayList;
 import java.util.Arrays;

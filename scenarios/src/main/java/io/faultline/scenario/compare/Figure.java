@@ -1,9 +1,9 @@
 package io.faultline.scenario.compare;
 
-import io.faultline.report.Quantity;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metric.Family;
 import io.faultline.report.metric.Statistic;
+import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,11 +1,11 @@
 package io.faultline.scenario.compare;
 
-import io.faultline.report.ImpactDistribution;
-import io.faultline.report.ImpactTable;
-import io.faultline.report.ImpactWording;
-import io.faultline.report.JsonObject;
-import io.faultline.scenario.campaign.StoredRuns.Made;
-import io.faultline.scenario.campaign.StoredRuns.Row;
+import io.faultline.report.impact.ImpactDistribution;
+import io.faultline.report.impact.ImpactTable;
+import io.faultline.report.impact.ImpactWording;
+import io.faultline.report.json.JsonObject;
+import io.faultline.scenario.store.StoredRuns.Made;
+import io.faultline.scenario.store.StoredRuns.Row;
 
 import java.util.List;
 import java.util.Optional;

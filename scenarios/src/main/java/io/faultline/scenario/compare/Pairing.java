@@ -1,9 +1,9 @@
 package io.faultline.scenario.compare;
 
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.StoredRuns;
-import io.faultline.scenario.campaign.StoredRuns.Cell;
-import io.faultline.scenario.campaign.StoredRuns.Row;
+import io.faultline.scenario.store.StoredRuns;
+import io.faultline.scenario.store.StoredRuns.Cell;
+import io.faultline.scenario.store.StoredRuns.Row;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.compare;
 
-import io.faultline.report.SharedClock;
+import io.faultline.report.html.SharedClock;
 import io.faultline.scenario.campaign.Fields;
 
 import java.io.IOException;

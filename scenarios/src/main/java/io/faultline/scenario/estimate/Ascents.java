@@ -1,8 +1,8 @@
 package io.faultline.scenario.estimate;
 
-import io.faultline.report.JsonObject;
-import io.faultline.report.ShellWords;
 import io.faultline.report.WholeFile;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.DamagedResults;

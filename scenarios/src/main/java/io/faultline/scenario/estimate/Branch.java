@@ -4,10 +4,10 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Outcome.Ending;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.entity.Kronos;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Alteration.Reroll;
-import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.InProcessRunner;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ record Branch(long seed, List<Reroll> rerolls) {
     ///
     /// @return when it was reached, if it was
     Optional<SimTime> climb(Scenario scenario, Peril peril, int step) {
-        var simulation = Run.ready(scenario.withSeed(seed), rerolls);
+        var simulation = InProcessRunner.ready(scenario.withSeed(seed), rerolls);
         var climb = new Climb(peril, step);
         simulation.within(() -> Kronos.onObservation(climb::see));
         for (var reroll : rerolls) {

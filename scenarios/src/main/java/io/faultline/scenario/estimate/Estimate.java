@@ -2,9 +2,9 @@ package io.faultline.scenario.estimate;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.statistics.Experiment;
-import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Confidence;
+import io.faultline.scenario.execution.InProcessRunner;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +165,9 @@ public record Estimate(
                                 FEW,
                                 scenario.seed(),
                                 seed -> {
-                                    var run = Run.ready(scenario.withSeed(seed), List.of());
+                                    var run =
+                                            InProcessRunner.ready(
+                                                    scenario.withSeed(seed), List.of());
                                     run.runUntil(scenario.phases().end());
                                     return run.fingerprint();
                                 })

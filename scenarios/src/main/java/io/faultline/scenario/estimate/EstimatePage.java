@@ -2,8 +2,8 @@ package io.faultline.scenario.estimate;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.Html;
-import io.faultline.report.Quantity;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Confidence;
 
 import java.util.LinkedHashMap;

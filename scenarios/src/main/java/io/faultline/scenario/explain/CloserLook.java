@@ -1,6 +1,5 @@
 package io.faultline.scenario.explain;
 
-import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Changed;
@@ -8,8 +7,8 @@ import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.report.course.Authority;
 import io.faultline.scenario.Observe;
-import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.explain.Trials.Original;
 
 import java.util.Arrays;
@@ -39,13 +38,9 @@ record CloserLook(Trace run, Trace closer, int[] counterparts) {
     }
 
     private static Trace again(Scenario scenario, Original original, SimTime until) {
-        if (Run.isElsewhere(scenario)) {
-            return Run.of(observing(scenario), new Run.Options("", "")).remains().trace();
-        }
-        var simulation = Run.ready(observing(scenario.drawn()), "", Agenda.LADDER);
         var end = original.run().result().outcome().clock();
-        simulation.runUntil(until.isBefore(end) ? until : end);
-        return simulation.trace();
+        return Runner.of(scenario)
+                .traceUntil(observing(scenario.drawn()), until.isBefore(end) ? until : end);
     }
 
     private static boolean isOfMessage(Object what) {

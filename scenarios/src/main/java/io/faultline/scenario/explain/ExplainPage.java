@@ -1,9 +1,9 @@
 package io.faultline.scenario.explain;
 
-import io.faultline.report.Html;
-import io.faultline.report.Quantity;
 import io.faultline.report.chart.Figure.Drawing;
 import io.faultline.report.chart.Likelihood;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

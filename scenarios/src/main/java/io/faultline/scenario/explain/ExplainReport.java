@@ -1,9 +1,9 @@
 package io.faultline.scenario.explain;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.JsonObject;
 import io.faultline.report.Narration;
-import io.faultline.report.Quantity;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.explain.Consequences.FaultAlignment;
 import io.faultline.scenario.explain.Consequences.What;
 

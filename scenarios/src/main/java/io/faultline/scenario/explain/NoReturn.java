@@ -5,12 +5,12 @@ import io.faultline.kernel.Trace;
 import io.faultline.kernel.random.RandomStreams;
 import io.faultline.report.Narration;
 import io.faultline.scenario.Alteration;
-import io.faultline.scenario.OwnCode;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.campaign.Engine;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.program.OwnCode;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 
 import io.faultline.model.Kind;
-import io.faultline.scenario.campaign.StoredRuns;
-import io.faultline.scenario.campaign.StoredRuns.Row;
 import io.faultline.scenario.format.Formulas;
+import io.faultline.scenario.store.StoredRuns;
+import io.faultline.scenario.store.StoredRuns.Row;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.export;
 
-import io.faultline.report.Json;
+import io.faultline.report.json.Json;
 
 import tools.jackson.core.JsonGenerator;
 

@@ -10,7 +10,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.Shorthand;
 import io.faultline.model.Sought;
 import io.faultline.model.Unlimited;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;

@@ -1,7 +1,7 @@
 package io.faultline.scenario.format;
 
 import io.faultline.report.HistogramLogs;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Inputs.Input;
 
 import org.HdrHistogram.AbstractHistogram;

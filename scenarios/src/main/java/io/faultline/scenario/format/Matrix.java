@@ -2,7 +2,7 @@ package io.faultline.scenario.format;
 
 import io.faultline.model.Setting;
 import io.faultline.model.Shorthand;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Inputs.Input;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;

@@ -3,7 +3,7 @@ package io.faultline.scenario.format;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Empirical;
 import io.faultline.kernel.random.Histogram;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Inputs.Input;
 import io.faultline.scenario.format.Yaml.Scalar;
 

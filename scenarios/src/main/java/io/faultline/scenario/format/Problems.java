@@ -1,6 +1,6 @@
 package io.faultline.scenario.format;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

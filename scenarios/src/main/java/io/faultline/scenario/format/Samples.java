@@ -1,6 +1,6 @@
 package io.faultline.scenario.format;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Inputs.Input;
 import io.faultline.scenario.format.Yaml.Scalar;
 

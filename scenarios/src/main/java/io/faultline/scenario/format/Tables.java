@@ -2,7 +2,7 @@ package io.faultline.scenario.format;
 
 import io.faultline.model.Table;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Inputs.Input;
 import io.faultline.scenario.format.Times.Moment;
 import io.faultline.scenario.format.Yaml.Entry;

@@ -1,7 +1,7 @@
 package io.faultline.scenario.index;
 
-import io.faultline.report.Json;
-import io.faultline.report.ShellWords;
+import io.faultline.report.json.Json;
+import io.faultline.report.text.ShellWords;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;

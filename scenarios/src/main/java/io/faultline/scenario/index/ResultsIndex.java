@@ -2,9 +2,9 @@ package io.faultline.scenario.index;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.Html;
-import io.faultline.report.Quantity;
 import io.faultline.report.WholeFile;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
 
 import java.io.IOException;
 import java.net.URI;

@@ -6,7 +6,7 @@ import io.faultline.kernel.random.RandomStreams;
 import io.faultline.model.Definition;
 import io.faultline.model.detector.Tolerance;
 import io.faultline.model.leadership.Election;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 

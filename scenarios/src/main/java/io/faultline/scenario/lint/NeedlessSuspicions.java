@@ -3,7 +3,7 @@ package io.faultline.scenario.lint;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.detector.watch.Coordinator;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;

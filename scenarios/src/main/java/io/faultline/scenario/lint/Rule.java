@@ -1,7 +1,7 @@
 package io.faultline.scenario.lint;
 
 import io.faultline.model.Kind;
-import io.faultline.report.Kinds;
+import io.faultline.report.text.Kinds;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.lint.Contradiction.Setting;

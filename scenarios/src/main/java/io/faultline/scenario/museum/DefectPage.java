@@ -1,6 +1,6 @@
 package io.faultline.scenario.museum;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.stream.Collectors;
 

@@ -1,8 +1,8 @@
 package io.faultline.scenario.museum;
 
 import io.faultline.model.Kind;
-import io.faultline.report.Quantity;
 import io.faultline.report.Result;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Alteration;

@@ -4,10 +4,10 @@ import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tally;
-import io.faultline.scenario.campaign.Sweep.Cell;
 import io.faultline.scenario.compare.Contrast;
 import io.faultline.scenario.compare.Difference;
 import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.sweep.Sweep.Cell;
 
 import java.util.Arrays;
 import java.util.HashMap;

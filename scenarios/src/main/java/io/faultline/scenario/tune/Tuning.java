@@ -1,16 +1,16 @@
 package io.faultline.scenario.tune;
 
 import io.faultline.scenario.campaign.Campaign.Ending;
-import io.faultline.scenario.campaign.Influence;
-import io.faultline.scenario.campaign.Influences;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.Sweep;
-import io.faultline.scenario.campaign.SweepReport.Fault;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.compare.Figure;
 import io.faultline.scenario.lint.Contradiction;
+import io.faultline.scenario.sweep.Influence;
+import io.faultline.scenario.sweep.Influences;
+import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.sweep.SweepReport.Fault;
 
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package io.faultline.scenario.tune;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.Html;
-import io.faultline.report.Quantity;
 import io.faultline.report.chart.Tradeoff;
 import io.faultline.report.chart.Tradeoff.Point;
 import io.faultline.report.chart.Tradeoff.Role;
 import io.faultline.report.chart.Tradeoff.Side;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.compare.Figure;
 
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.faultline.scenario.tune;
 
-import io.faultline.report.JsonObject;
-import io.faultline.report.Quantity;
 import io.faultline.report.chart.Scale;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.campaign.CampaignFolder;
 import io.faultline.scenario.campaign.Columns;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.compare.Contrast;
 import io.faultline.scenario.compare.Figure;
 import io.faultline.scenario.lint.Contradiction;
+import io.faultline.scenario.store.CampaignFolder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,15 +2,15 @@ package io.faultline.scenario.watch;
 
 import io.faultline.kernel.Progress;
 import io.faultline.model.Kind;
-import io.faultline.model.jvm.Refusal;
+import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.report.HtmlReport;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.format.Problem;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.worker.Running;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -185,7 +185,7 @@ final class Reruns implements AutoCloseable {
     /// What a program does that cannot be simulated is no mistake.
     private static Problem problem(Scenario scenario, Exception broken) {
         var message =
-                broken.getCause() instanceof Refusal refusal
+                broken.getCause() instanceof UnsupportedInSimulation refusal
                         ? refusal.getMessage()
                         : broken.getMessage();
         return new Problem(scenario.name(), 0, 0, message, "");

@@ -1,7 +1,7 @@
 package io.faultline.scenario.watch;
 
-import io.faultline.report.Html;
-import io.faultline.report.JsonObject;
+import io.faultline.report.html.Html;
+import io.faultline.report.json.JsonObject;
 import io.faultline.scenario.format.Problem;
 
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.watch;
 
-import io.faultline.report.Html;
+import io.faultline.report.html.Html;
 import io.faultline.scenario.watch.LocalServer.Content;
 
 import java.io.IOException;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Campaign.Ending;
+import io.faultline.scenario.search.Search;
+import io.faultline.scenario.search.SearchReport;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

@@ -4,6 +4,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.search.Search;
 
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,9 @@ import java.util.OptionalLong;
 
 /// A small scenario that fails with some seeds: heartbeats are lost by chance, and nobody must be
 /// suspected.
-final class Lossy {
+public final class Lossy {
 
-    static final String TEXT =
+    public static final String TEXT =
             """
             apiVersion: faultline/v1
             name: lossy
@@ -35,23 +36,23 @@ final class Lossy {
 
     private Lossy() {}
 
-    static Scenario scenario() {
+    public static Scenario scenario() {
         return scenario(Map.of());
     }
 
-    static Scenario scenario(Map<String, String> sets) {
+    public static Scenario scenario(Map<String, String> sets) {
         return new ScenarioParser(Judge.VOCABULARY).parse(new Source("lossy", TEXT), sets);
     }
 
-    static Search.Plan plan(String seeds) {
+    public static Search.Plan plan(String seeds) {
         return plan(seeds, OptionalLong.empty(), OptionalLong.empty());
     }
 
-    static Search.Plan plan(String seeds, OptionalLong failures, OptionalLong stable) {
+    public static Search.Plan plan(String seeds, OptionalLong failures, OptionalLong stable) {
         return plan(scenario(), Seeds.parse(seeds), failures, stable);
     }
 
-    static Search.Plan plan(Scenario scenario, Seeds seeds) {
+    public static Search.Plan plan(Scenario scenario, Seeds seeds) {
         return plan(scenario, seeds, OptionalLong.empty(), OptionalLong.empty());
     }
 

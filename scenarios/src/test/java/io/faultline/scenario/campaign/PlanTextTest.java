@@ -7,6 +7,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.store.CampaignFolder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

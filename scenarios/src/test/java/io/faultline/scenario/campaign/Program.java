@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// The command line as a process of its own, which can be killed.
-final class Program {
+public final class Program {
 
     private static final int LONG = 20_000;
 
     private Program() {}
 
-    static Process start(String... arguments) throws IOException {
+    public static Process start(String... arguments) throws IOException {
         var command =
                 new ArrayList<>(
                         List.of(
@@ -40,13 +40,13 @@ final class Program {
     /// The command line in this process, which takes less time.
     ///
     /// @return its exit code
-    static int run(String... arguments) {
+    public static int run(String... arguments) {
         var nowhere = new PrintWriter(Writer.nullWriter());
         return Main.run(nowhere, nowhere, arguments);
     }
 
     /// Kills it, without a chance to tidy up, in the middle of what it writes to a file.
-    static void killOnceLong(Process process, Path file) throws Exception {
+    public static void killOnceLong(Process process, Path file) throws Exception {
         while (process.isAlive() && (!Files.exists(file) || Files.size(file) < LONG)) {
             TimeUnit.MILLISECONDS.sleep(5);
         }

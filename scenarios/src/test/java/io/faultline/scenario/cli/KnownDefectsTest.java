@@ -9,9 +9,9 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.LocalEngine;
-import io.faultline.scenario.campaign.Shrink;
 import io.faultline.scenario.museum.Defect;
 import io.faultline.scenario.museum.Museum;
+import io.faultline.scenario.shrink.Shrink;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -49,7 +49,12 @@ class KnownDefectsTest {
     })
     void foldersShowWhatTheirPageSays(int code, String scenario) {
         var command =
-                "run " + ROOT.resolve("docs/examples/applications") + "/" + scenario + " --out " + out;
+                "run "
+                        + ROOT.resolve("docs/examples/applications")
+                        + "/"
+                        + scenario
+                        + " --out "
+                        + out;
         assertThat(Cli.run(command.split(" ")).code()).isEqualTo(code);
     }
 

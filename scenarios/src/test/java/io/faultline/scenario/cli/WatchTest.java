@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
-import io.faultline.scenario.jvm.Running;
+import io.faultline.scenario.worker.Running;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.metric.Measurement;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.campaign.Sweep;
+import io.faultline.scenario.sweep.Sweep;
 
 import org.junit.jupiter.api.Test;
 

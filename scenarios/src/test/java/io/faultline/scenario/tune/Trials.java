@@ -3,7 +3,7 @@ package io.faultline.scenario.tune;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
-import io.faultline.scenario.campaign.Sweep.Cell;
+import io.faultline.scenario.sweep.Sweep.Cell;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -13,8 +13,8 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.SearchAssertions;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
-import io.faultline.scenario.campaign.Sweep;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.sweep.Sweep;
 
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,7 +8,7 @@ import io.faultline.model.history.Returned;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.List;
 import java.util.Optional;

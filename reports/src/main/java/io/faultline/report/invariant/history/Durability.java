@@ -2,8 +2,8 @@ package io.faultline.report.invariant.history;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
-import io.faultline.report.Quantity;
 import io.faultline.report.invariant.history.Inventory.Loss;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.List;

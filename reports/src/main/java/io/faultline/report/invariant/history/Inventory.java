@@ -1,7 +1,7 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.model.history.Operation;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Collection;

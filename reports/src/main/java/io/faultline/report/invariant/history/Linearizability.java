@@ -1,7 +1,7 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.Quantity;
+import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,107 @@
+package io.faultline.model.runtime;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Enables the `assert` statements of a class, whatever loads it, and has each report its failure
+/// before it throws.
+///
+/// A statement inside a `try` that catches `AssertionError` is not reported: that is how code finds
+/// out whether assertions are enabled.
+final class AssertStatements implements CodeTransform {
+
+    private static final String STATUS = "desiredAssertionStatus";
+    private static final String DISABLED = "$assertionsDisabled";
+    private static final ClassDesc ERROR = ClassDesc.of("java.lang.AssertionError");
+    private static final ClassDesc FAILURES = ClassDesc.of("java.lang.ProgramFailures");
+
+    private static final ClassFile CLASS_FILE =
+            ClassFile.of(
+                    ClassFile.StackMapsOption.DROP_STACK_MAPS,
+                    ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
+
+    private final List<ExceptionCatch> handlers = new ArrayList<>();
+    private final Set<Label> passed = new HashSet<>(); // looked up, never iterated
+
+    /// How many statements have begun whose error has not been constructed yet.
+    private int open;
+
+    private AssertStatements() {}
+
+    static byte[] enabledIn(byte[] bytes) {
+        var type = CLASS_FILE.parse(bytes);
+        return hasAny(type)
+                ? CLASS_FILE.transformClass(
+                        type,
+                        ClassTransform.transformingMethodBodies(
+                                CodeTransform.ofStateful(AssertStatements::new)))
+                : bytes;
+    }
+
+    private static boolean hasAny(ClassModel type) {
+        for (var entry : type.constantPool()) {
+            if (entry instanceof Utf8Entry text
+                    && (text.equalsString(STATUS) || text.equalsString(DISABLED))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void accept(CodeBuilder code, CodeElement element) {
+        code.with(element);
+        switch (element) {
+            case ExceptionCatch handler when catchesError(handler) -> handlers.add(handler);
+            case LabelTarget target -> passed.add(target.label());
+            case FieldInstruction field
+                    when field.opcode() == Opcode.GETSTATIC
+                            && field.name().equalsString(DISABLED) ->
+                    open++;
+            case InvokeInstruction call when isOf(call, ConstantDescs.CD_Class, STATUS) ->
+                    code.pop().iconst_1();
+            case InvokeInstruction call when open > 0 && isOf(call, ERROR, "<init>") -> {
+                open--;
+                if (!isCaught()) {
+                    code.dup()
+                            .invokestatic(
+                                    FAILURES,
+                                    "assertionFailed",
+                                    MethodTypeDesc.of(ConstantDescs.CD_void, ERROR));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static boolean catchesError(ExceptionCatch handler) {
+        return handler.catchType().filter(type -> type.matches(ERROR)).isPresent();
+    }
+
+    private static boolean isOf(InvokeInstruction call, ClassDesc owner, String name) {
+        return call.name().equalsString(name) && call.owner().matches(owner);
+    }
+
+    private boolean isCaught() {
+        return handlers.stream()
+                .anyMatch(it -> passed.contains(it.tryStart()) && !passed.contains(it.tryEnd()));
+    }
+}

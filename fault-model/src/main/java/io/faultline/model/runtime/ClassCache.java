@@ -1,0 +1,195 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.GuestJvm;
+import io.faultline.model.runtime.patch.CallRedirector;
+import io.faultline.model.runtime.patch.Replacements;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
+import java.security.CodeSource;
+import java.security.cert.Certificate;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+
+/// What is in a class path, read and changed once for all programs that begin with it: each of them
+/// loads its classes anew, but they are the same, unless they were built anew.
+///
+/// The real files are read outside of the program, which need not know where they are.
+final class ClassCache {
+
+    private static final Map<String, ClassCache> ALL = new ConcurrentHashMap<>();
+
+    private final URLClassLoader files;
+    private final CallRedirector redirect;
+    private final boolean enableAssertions;
+    private final UnaryOperator<URL> seen;
+    private final Map<String, Changed> classes = new ConcurrentHashMap<>();
+    private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
+
+    /// The jars, and those that they name.
+    private final Set<FileVersion> jars = ConcurrentHashMap.newKeySet();
+
+    /// Classes that programs load by loaders of their own, before and after they were changed.
+    private final Map<ByteBuffer, byte[]> others = new ConcurrentHashMap<>();
+
+    /// A class that can run in virtual time.
+    ///
+    /// @param source where it is, as the program sees it
+    /// @param manifest of its jar
+    /// @param file that it is alone in; none in a jar
+    record Changed(
+            byte[] bytes,
+            CodeSource source,
+            Optional<Manifest> manifest,
+            Optional<FileVersion> file) {}
+
+    private ClassCache(
+            URL[] places,
+            CallRedirector redirect,
+            boolean enableAssertions,
+            UnaryOperator<URL> seen) {
+        this.enableAssertions = enableAssertions;
+        this.files = new URLClassLoader(places, null);
+        this.redirect = redirect;
+        this.seen = seen;
+        Stream.of(places).forEach(this::use);
+    }
+
+    private void use(URL place) {
+        edition(place).filter(it -> it.file().isFile()).ifPresent(jars::add);
+    }
+
+    /// Nothing if it is in a jar.
+    private static Optional<FileVersion> edition(URL place) {
+        return place.getProtocol().equals("file")
+                ? Optional.of(FileVersion.of(new File(URI.create(place.toString()))))
+                : Optional.empty();
+    }
+
+    /// @param kind who loads them
+    /// @param redirect how they are changed for it
+    /// @param enableAssertions whether their `assert` statements are executed
+    /// @param seen the address that it is told of a file
+    static ClassCache of(
+            URL[] places,
+            String kind,
+            Supplier<CallRedirector> redirect,
+            boolean enableAssertions,
+            UnaryOperator<URL> seen) {
+        return ALL.compute(
+                Arrays.toString(places) + kind + (enableAssertions ? " -ea" : ""),
+                (_, known) ->
+                        known != null && known.jars.stream().allMatch(FileVersion::isCurrent)
+                                ? known
+                                : new ClassCache(places, redirect.get(), enableAssertions, seen));
+    }
+
+    /// The calling program stands still meanwhile, and none of this is a part of it.
+    private static <T> T outside(Supplier<T> task) {
+        var jvm = GuestJvm.here();
+        return jvm == null ? task.get() : jvm.outside(task);
+    }
+
+    /// Whether a class was found here before.
+    boolean has(String name) {
+        return classes.containsKey(name);
+    }
+
+    /// @return null if there is none
+    Changed find(String name) {
+        var known = classes.get(name);
+        if (known != null && known.file().isEmpty()) {
+            return known;
+        }
+        return outside(() ->
+                classes.compute(
+                        name,
+                        (_, before) ->
+                                before != null && before.file().orElseThrow().isCurrent()
+                                        ? before
+                                        : read(name.replace('.', '/') + ".class")));
+    }
+
+    private Changed read(String file) {
+        var place = files.findResource(file);
+        if (place == null) {
+            return null;
+        }
+        var edition = edition(place);
+        try (var in = place.openStream()) {
+            var root = root(place, file);
+            return new Changed(
+                    change(in.readAllBytes()),
+                    new CodeSource(seen.apply(root), (Certificate[]) null),
+                    manifests.computeIfAbsent(root, _ -> manifest(root, place)),
+                    edition);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The jar or folder in which a file is.
+    private static URL root(URL place, String file) throws IOException {
+        return place.openConnection() instanceof JarURLConnection jar
+                ? jar.getJarFileURL()
+                : URI.create(place.toString().replace(file, "")).toURL();
+    }
+
+    private Optional<Manifest> manifest(URL root, URL place) {
+        use(root);
+        try {
+            return place.openConnection() instanceof JarURLConnection jar
+                    ? Optional.ofNullable(jar.getManifest())
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private byte[] change(byte[] original) {
+        var type = enableAssertions ? AssertStatements.enabledIn(original) : original;
+        return redirect.apply(ClassFile.of().parse(type), Replacements.PROGRAMS).orElse(type);
+    }
+
+    /// Changes a class that the program has got elsewhere.
+    byte[] changed(byte[] type) {
+        return outside(() -> others.computeIfAbsent(ByteBuffer.wrap(type), _ -> change(type)));
+    }
+
+    /// @return null if there is none
+    URL resource(String name) {
+        var place = outside(() -> files.findResource(name));
+        return place == null ? null : seen.apply(place);
+    }
+
+    /// All files of this name, in the order of the class path.
+    List<URL> resources(String name) {
+        return outside(
+                        () -> {
+                            try {
+                                return List.copyOf(Collections.list(files.findResources(name)));
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        })
+                .stream()
+                .map(seen)
+                .toList();
+    }
+}

@@ -1,0 +1,221 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.GuestJvm;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.NonEvent;
+import io.faultline.model.Guest;
+import io.faultline.model.Turn;
+import io.faultline.model.World;
+import io.faultline.model.network.Message;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.ThreadFreed;
+import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.model.runtime.disk.ProgramDisk;
+import io.faultline.model.runtime.net.NameService;
+import io.faultline.model.runtime.net.NetworkStack;
+
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The events of a [ProcessSpec]: one start after the other.
+@Entity
+class JavaProcess extends Guest {
+
+    /// How often it is looked whether threads get on.
+    private static final long PERIOD = 10_000_000_000L;
+
+    private final ProcessSpec command;
+    private final NetworkStack network;
+    private final OutputObserver printed = new OutputObserver();
+    private ProgramDisk disk;
+    private GuestJvm jvm;
+    private int starts;
+    private Set<String> stuck = Set.of();
+    private boolean hangs;
+
+    JavaProcess(String name, World world, ProcessSpec command) {
+        super(name, world.node(command.node()));
+        this.network = NameService.of(world).stack(host());
+        this.command = command;
+    }
+
+    @Override
+    public void start() {
+        startIn(untilFirstStart());
+        command.runEnds()
+                .map(end -> end.toNanos() - Kronos.currentTime())
+                .ifPresent(left ->
+                        Kronos.after(left, Turn.SAMPLING.ofNobody(), () -> this.checkWaits()));
+    }
+
+    private long untilFirstStart() {
+        return Math.max(0, command.starts().toNanos() - Kronos.currentTime());
+    }
+
+    @NonEvent
+    private void startIn(long nanos) {
+        int incarnation = host().incarnation();
+        Kronos.after(nanos, Turn.DELIVERY.ofNobody(), () -> this.boot(incarnation));
+    }
+
+    /// Starts the program if its node has not crashed since then.
+    public void boot(int incarnation) {
+        if (!host().isUp() || host().incarnation() != incarnation) {
+            return;
+        }
+        if (disk == null && command.folder().isPresent()) {
+            disk = new ProgramDisk(this, command.folder().orElseThrow(), network.hosts());
+        }
+        Kronos.observe(new ProgramStarted(++starts));
+        hangs = false;
+        var loader = new ProgramLoader(command);
+        jvm =
+                GuestJvm.start(
+                        new NodePlatform(this, command, network, disk, printed::add, this::ended),
+                        loader,
+                        () -> main(loader));
+        lookLater(jvm);
+    }
+
+    @NonEvent
+    private void lookLater(GuestJvm jvm) {
+        Kronos.after(PERIOD, Turn.SAMPLING.ofNobody(), () -> this.look(jvm));
+    }
+
+    /// Observes which threads of a start do not get on, if it still runs.
+    public void look(GuestJvm jvm) {
+        if (!jvm.isOver()) {
+            var found = host().isPaused() ? new TreeMap<String, String>() : jvm.stuckThreads();
+            observeStuck(found);
+            observeWaits();
+            lookLater(jvm);
+        }
+    }
+
+    /// Observes lock cycles and a hang at the end of the run.
+    public void checkWaits() {
+        if (!isAtRest()) {
+            observeWaits();
+        }
+    }
+
+    @NonEvent
+    private void observeWaits() {
+        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
+        if (!hangs) {
+            var hang = jvm.hang();
+            hangs = hang.isPresent();
+            hang.ifPresent(why -> Kronos.observe(new ProgramHung(why)));
+        }
+    }
+
+    private static ThreadDeadlock observation(GuestJvm.Deadlock cycle) {
+        return new ThreadDeadlock(cycle.threads(), cycle.stacks());
+    }
+
+    /// Observes a lock cycle that the program had when a fault ended it.
+    public void hadDeadlock(GuestJvm.Deadlock cycle) {
+        Kronos.observe(observation(cycle));
+    }
+
+    @NonEvent
+    private void observeStuck(SortedMap<String, String> found) {
+        stuck.stream()
+                .filter(thread -> !found.containsKey(thread))
+                .forEach(thread -> Kronos.observe(new ThreadFreed(thread)));
+        found.forEach((thread, why) -> {
+            if (!stuck.contains(thread)) {
+                Kronos.observe(new ThreadStuck(thread, why));
+            }
+        });
+        stuck = found.keySet();
+    }
+
+    private void ended(int code) {
+        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
+        jvm.kill(); // Nothing of it is left.
+        printed.end();
+        Kronos.observe(new ProgramExited(code));
+        if (host().isLeaving()) {
+            host().stopOnceDone(host().incarnation());
+            return;
+        }
+        command.restartAfter().ifPresent(time -> startIn(time.toNanos()));
+    }
+
+    private void main(ClassLoader loader) {
+        try {
+            var type = Class.forName(command.main(), true, loader);
+            MainMethod.of(type).run(type, command.arguments().toArray(String[]::new));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    @Override
+    protected void handle(Message message) {}
+
+    @Override
+    @NonEvent
+    public void nodeIsToStop() {
+        if (!isAtRest()) {
+            jvm.terminate();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public boolean isAtRest() {
+        return jvm == null || jvm.isOver();
+    }
+
+    @Override
+    @NonEvent
+    public void nodeCrashed() {
+        if (!host().hasPower()) {
+            network.powerOff(); // Before sockets are closed, since no message says so.
+        }
+        if (!isAtRest()) {
+            for (var cycle : jvm.newDeadlocks()) {
+                this.hadDeadlock(cycle); // An event, so that it is observed in the program's name.
+            }
+        }
+        if (jvm != null) {
+            jvm.kill();
+            printed.end();
+        }
+        if (disk != null && host().hasStopped()) {
+            disk.store();
+        } else if (disk != null && !host().hasPower()) {
+            disk.powerOff();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeLosesPower() {
+        network.powerOff();
+        if (disk != null) {
+            disk.powerOff();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeWiped() {
+        if (disk != null) {
+            disk.renew();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeRestarted() {
+        startIn(untilFirstStart());
+    }
+}

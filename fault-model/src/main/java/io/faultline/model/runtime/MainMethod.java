@@ -1,0 +1,64 @@
+package io.faultline.model.runtime;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+
+/// How `java` begins a program: by `main` of its class or of one that this extends, with arguments
+/// rather than without, and of a new object if it is not static (JLS 12.1.4).
+record MainMethod(Method method) {
+
+    private static final String NAME = "main";
+
+    /// @throws IllegalArgumentException if there is none
+    static MainMethod of(Class<?> type) {
+        return find(type, String[].class)
+                .or(() -> find(type))
+                .map(MainMethod::new)
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "the class " + type.getName() + " has no method main"));
+    }
+
+    private static Optional<Method> find(Class<?> type, Class<?>... parameters) {
+        for (var owner = type; owner != null; owner = owner.getSuperclass()) {
+            try {
+                var method = owner.getDeclaredMethod(NAME, parameters);
+                if (!Modifier.isPrivate(method.getModifiers())) {
+                    return Optional.of(method);
+                }
+            } catch (NoSuchMethodException e) {
+                // One that it extends may have it.
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Calls it, and throws what it throws.
+    void run(Class<?> type, String... arguments) throws ReflectiveOperationException {
+        try {
+            method.setAccessible(true);
+            var object =
+                    Modifier.isStatic(method.getModifiers())
+                            ? null
+                            : accessible(type.getDeclaredConstructor()).newInstance();
+            method.invoke(
+                    object,
+                    method.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments});
+        } catch (InvocationTargetException e) {
+            throw MainMethod.<RuntimeException>undeclared(e.getCause());
+        }
+    }
+
+    private static Constructor<?> accessible(Constructor<?> constructor) {
+        constructor.setAccessible(true);
+        return constructor;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T extends Throwable> T undeclared(Throwable thrown) throws T {
+        throw (T) thrown;
+    }
+}

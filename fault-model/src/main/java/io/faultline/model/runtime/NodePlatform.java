@@ -1,0 +1,301 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.Disk;
+import io.faultline.jdk.Folder;
+import io.faultline.jdk.Platform;
+import io.faultline.jdk.Sockets;
+import io.faultline.kernel.PostedEvent;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.model.Guest;
+import io.faultline.model.Turn;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.runtime.disk.LibraryDirectory;
+import io.faultline.model.runtime.disk.ProgramDisk;
+import io.faultline.model.runtime.disk.RootDirectory;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+
+/// A node, as the machine of a program: its clock is that of the node, and the steps of its threads
+/// are events of the guest that the program is, so that they stand still when the node is paused.
+public final class NodePlatform implements Platform {
+
+    /// How long it takes at least until a thread runs that could, in nanoseconds.
+    private static final long WAKING = 500;
+
+    /// How much longer it takes at most.
+    private static final int LATE = 5_000;
+
+    private final Guest guest;
+    private final ProcessSpec command;
+    private final BiConsumer<byte[], Boolean> printed;
+    private final IntConsumer ended;
+    private final Sockets sockets;
+    private final ProgramDisk disk;
+    private final Folder folder;
+    private final long stepTakes;
+    private final boolean isSlowed;
+    private final RandomStream chance;
+    private final RandomStream order;
+    private final LineBuffer sdk =
+            new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)));
+
+    /// For a program that changes no files.
+    ///
+    /// @param sockets the network of the node
+    /// @param printed gets what the program prints, and whether it is for errors
+    /// @param ended told when the program ends by itself, with its exit code
+    public NodePlatform(
+            Guest guest,
+            ProcessSpec command,
+            Sockets sockets,
+            BiConsumer<byte[], Boolean> printed,
+            IntConsumer ended) {
+        this(guest, command, sockets, null, printed, ended);
+    }
+
+    /// @param sockets the network of the node
+    /// @param disk with the files of the program; null if it sees those of the real machine
+    /// @param printed gets what the program prints, and whether it is for errors
+    /// @param ended told when the program ends by itself, with its exit code
+    NodePlatform(
+            Guest guest,
+            ProcessSpec command,
+            Sockets sockets,
+            ProgramDisk disk,
+            BiConsumer<byte[], Boolean> printed,
+            IntConsumer ended) {
+        this.guest = guest;
+        this.command = command;
+        this.sockets = sockets;
+        this.printed = printed;
+        this.ended = ended;
+        this.disk = disk;
+        this.stepTakes = command.stepsTake().toNanos();
+        this.isSlowed = disk != null; // A part of a service counts its tasks instead.
+        this.folder =
+                disk != null
+                        ? disk.folder(command.classPath())
+                        : command.folder()
+                                .map(root ->
+                                        new RootDirectory(root.toString(), command.classPath()))
+                                .orElse(null);
+        this.chance = Kronos.random("program/" + guest);
+        this.order = Kronos.random("threads/" + guest);
+    }
+
+    /// The program that runs on it.
+    public Guest guest() {
+        return guest;
+    }
+
+    /// The event in which a thread goes on until it waits next.
+    private static final class GoesOn extends PostedEvent {
+        private final Guest guest;
+        private final Step step;
+
+        GoesOn(Guest guest, Step step) {
+            this.guest = guest;
+            this.step = step;
+        }
+
+        @Override
+        protected void run() {
+            step.run();
+        }
+
+        @Override
+        protected boolean isObservedInOrder() {
+            return true;
+        }
+
+        @Override
+        protected Optional<RuntimeException> obstacle() {
+            return Optional.ofNullable(step.obstacle())
+                    .map(why -> new UnsupportedInSimulation(guest + " does not get on: " + why));
+        }
+
+        @Override
+        public Object entity() {
+            return guest;
+        }
+
+        @Override
+        public String signature() {
+            return "step()";
+        }
+    }
+
+    private void post(Step step) {
+        Simulation.current("a program").post(new GoesOn(guest, step));
+    }
+
+    @Override
+    public long nanoTime() {
+        return guest.host().clock().counted();
+    }
+
+    @Override
+    public long epochNanos() {
+        return BEGINNING + guest.host().clock().read();
+    }
+
+    @Override
+    public long chance() {
+        return chance.nextLong();
+    }
+
+    @Override
+    public void work(long nanos) {
+        Kronos.sleep(nanos);
+    }
+
+    @Override
+    public void ready(Step step) {
+        long late = WAKING + (order.nextLong() >>> 1) % LATE;
+        var host = guest.host();
+        if (stepTakes > 0 || isSlowed && host.laboursOverMessages()) {
+            host.enqueue(late + stepTakes, Turn.DELIVERY.ofNobody(), () -> post(step));
+        } else {
+            Kronos.after(late, Turn.DELIVERY.ofNobody(), () -> post(step));
+        }
+    }
+
+    @Override
+    public Runnable after(long nanos, Step step) {
+        var timer =
+                guest.host()
+                        .clock()
+                        .timer(Math.max(0, nanos), Turn.TIMER.ofNobody(), () -> post(step));
+        return timer::cancel;
+    }
+
+    @Override
+    public int stepsUntilInterruption() {
+        return command.interruptEvery() == 0
+                ? -1
+                : (int)
+                        Math.min(
+                                Integer.MAX_VALUE,
+                                -StrictMath.log(1 - order.nextUniform())
+                                        * command.interruptEvery());
+    }
+
+    @Override
+    public Stay stay() {
+        var wait = Simulation.current("a program").suspensionOnThread("its permit to go on");
+        return new Stay() {
+            @Override
+            public void await() {
+                wait.awaitOnThread();
+            }
+
+            @Override
+            public void end() {
+                wait.resume(null);
+            }
+        };
+    }
+
+    @Override
+    public String hostName() {
+        return guest.host().id().name();
+    }
+
+    @Override
+    public Map<String, String> properties() {
+        var properties = new HashMap<>(command.properties());
+        if (disk != null) {
+            properties.putIfAbsent(
+                    "java.class.path", new LibraryDirectory(command.classPath()).classPath());
+        }
+        return properties;
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return command.environment();
+    }
+
+    @Override
+    public Sockets sockets() {
+        return sockets;
+    }
+
+    @Override
+    public Disk disk() {
+        return disk;
+    }
+
+    @Override
+    public Folder folder() {
+        return folder;
+    }
+
+    @Override
+    public void print(byte[] text, boolean isError) {
+        observing(() -> printed.accept(text, isError));
+    }
+
+    @Override
+    public void sdkOutput(byte[] text) {
+        observing(() -> sdk.add(text));
+    }
+
+    @Override
+    public void failed(String thread, String exception, String stack, boolean isAssertion) {
+        observing(() ->
+                Kronos.observe(
+                        isAssertion
+                                ? new AssertionFailed(thread, exception, stack)
+                                : new UncaughtException(thread, exception, stack)));
+    }
+
+    /// Listeners of the trace run inside the program's call. Their exceptions must end the run: a
+    /// logging library would swallow them.
+    private void observing(Runnable observe) {
+        try {
+            observe.run();
+        } catch (RuntimeException e) {
+            Simulation.current("a program").post(new Refused(guest, e));
+        }
+    }
+
+    @Override
+    public void refuse(String why) {
+        Simulation.current("a program").post(new Refused(guest, new UnsupportedInSimulation(why)));
+    }
+
+    /// The event that ends the run.
+    private static final class Refused extends PostedEvent {
+        private final Guest guest;
+        private final RuntimeException refusal;
+
+        Refused(Guest guest, RuntimeException refusal) {
+            this.guest = guest;
+            this.refusal = refusal;
+        }
+
+        @Override
+        protected void run() {
+            throw refusal;
+        }
+
+        @Override
+        public Object entity() {
+            return guest;
+        }
+    }
+
+    @Override
+    public void ended(int status) {
+        ended.accept(status);
+    }
+}

@@ -1,0 +1,127 @@
+package io.faultline.model.runtime;
+
+import io.faultline.model.Guest;
+import io.faultline.model.OwnActor;
+import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A program on a node, as `java` starts it.
+///
+/// @param node where it runs; it begins whenever that starts
+/// @param classPath jars and folders
+/// @param main the full name of the class with `main`
+/// @param properties its system properties, besides those that every program has
+/// @param environment its environment variables
+/// @param folder its working directory; none if it has no files
+/// @param starts how long after the beginning of the run it starts at the earliest
+/// @param restartAfter how long after it has ended by itself it is started again, if it is
+/// @param interruptEvery how many steps of its code a thread makes on average until the seed
+///   interrupts it; 0 if it never does
+/// @param stepsTake how long a thread works each time until it waits, one thread after the other
+/// @param enableAssertions whether its `assert` statements are executed
+/// @param runEnds when the run ends, if that is known: its threads are checked a last time then
+public record ProcessSpec(
+        NodeId node,
+        List<Path> classPath,
+        String main,
+        List<String> arguments,
+        Map<String, String> properties,
+        Map<String, String> environment,
+        Optional<Path> folder,
+        Duration starts,
+        Optional<Duration> restartAfter,
+        int interruptEvery,
+        Duration stepsTake,
+        boolean enableAssertions,
+        Optional<Duration> runEnds)
+        implements OwnActor {
+
+    public ProcessSpec {
+        if (interruptEvery < 0) {
+            throw new IllegalArgumentException(
+                    "interruptEvery is a number of steps, but was " + interruptEvery);
+        }
+        if (stepsTake.isNegative()) {
+            throw new IllegalArgumentException("steps cannot take " + stepsTake);
+        }
+    }
+
+    /// One without assertions, in a run whose end is not known.
+    public ProcessSpec(
+            NodeId node,
+            List<Path> classPath,
+            String main,
+            List<String> arguments,
+            Map<String, String> properties,
+            Map<String, String> environment,
+            Optional<Path> folder,
+            Duration starts,
+            Optional<Duration> restartAfter,
+            int interruptEvery,
+            Duration stepsTake) {
+        this(
+                node,
+                classPath,
+                main,
+                arguments,
+                properties,
+                environment,
+                folder,
+                starts,
+                restartAfter,
+                interruptEvery,
+                stepsTake,
+                false,
+                Optional.empty());
+    }
+
+    /// One whose threads the seed never interrupts, and whose steps take no time.
+    public ProcessSpec(
+            NodeId node,
+            List<Path> classPath,
+            String main,
+            List<String> arguments,
+            Map<String, String> properties,
+            Map<String, String> environment,
+            Optional<Path> folder,
+            Duration starts,
+            Optional<Duration> restartAfter) {
+        this(
+                node,
+                classPath,
+                main,
+                arguments,
+                properties,
+                environment,
+                folder,
+                starts,
+                restartAfter,
+                0,
+                Duration.ZERO);
+    }
+
+    /// One of which nothing else is said.
+    public ProcessSpec(NodeId node, List<Path> classPath, String main, List<String> arguments) {
+        this(
+                node,
+                classPath,
+                main,
+                arguments,
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                Duration.ZERO,
+                Optional.empty());
+    }
+
+    @Override
+    public Guest settle(String name, World world) {
+        return new JavaProcess(name, world, this);
+    }
+}

@@ -1,0 +1,174 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.ClassChanges;
+import io.faultline.model.runtime.disk.LibraryDirectory;
+import io.faultline.model.runtime.patch.AddedClasses;
+import io.faultline.model.runtime.patch.CallRedirector;
+import io.faultline.model.runtime.patch.NativeMethods;
+import io.faultline.model.runtime.patch.Replacements;
+
+import java.io.File;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Loads the classes of one start of a program, so that its static fields are its own, and has them
+/// call what is [in the place][Replacements] of the JDK's.
+public final class ProgramLoader extends URLClassLoader implements ClassChanges {
+
+    private static final Replacements REPLACEMENTS = new Replacements(AddedClasses.classes());
+
+    private final ClassCache known;
+
+    /// Classes of a program, which finds them where its machine has its libraries.
+    ProgramLoader(ProcessSpec command) {
+        var libraries = new LibraryDirectory(command.classPath());
+        var places = urls(command.classPath());
+        boolean hasFolder = command.folder().isPresent();
+        super(hasFolder ? libraries.urls() : places, getPlatformClassLoader());
+        boolean isInterruptible = command.interruptEvery() > 0;
+        this.known =
+                ClassCache.of(
+                        places,
+                        (isInterruptible ? " interruptible" : "") + (hasFolder ? " renamed" : ""),
+                        () ->
+                                new CallRedirector(
+                                        REPLACEMENTS,
+                                        new NativeMethods(),
+                                        isInterruptible,
+                                        (_, _) -> false),
+                        command.enableAssertions(),
+                        hasFolder ? libraries::seen : UnaryOperator.identity());
+    }
+
+    /// Classes of an actor, which knows that it is in a run.
+    ///
+    /// @param known where the scenario has found the actor; its classes are loaded anew, but those
+    ///   that both have in common
+    /// @param more calls something else than what a class names, if it returns true
+    public ProgramLoader(ClassLoader known, BiPredicate<CodeBuilder, InvokeInstruction> more) {
+        super(places(known), new Common(known));
+        this.known =
+                ClassCache.of(
+                        getURLs(),
+                        " of an actor",
+                        () -> new CallRedirector(REPLACEMENTS, new NativeMethods(), false, more),
+                        false,
+                        UnaryOperator.identity());
+    }
+
+    private static URL[] places(ClassLoader known) {
+        var classPath =
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .filter(place -> !place.isEmpty())
+                        .map(Path::of)
+                        .map(ProgramLoader::url);
+        return Stream.concat(
+                        known instanceof URLClassLoader own
+                                ? Arrays.stream(own.getURLs())
+                                : Stream.empty(),
+                        classPath)
+                .toArray(URL[]::new);
+    }
+
+    /// Knows what an actor and the run have in common.
+    private static final class Common extends ClassLoader {
+        private static final Pattern NAMES =
+                Pattern.compile("(io\\.faultline|org\\.(assertj|junit|opentest4j))\\..*");
+
+        private final ClassLoader known;
+
+        Common(ClassLoader known) {
+            super(getPlatformClassLoader());
+            this.known = known;
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (!NAMES.matcher(name).matches()) {
+                throw new ClassNotFoundException(name);
+            }
+            return known.loadClass(name);
+        }
+    }
+
+    /// The same places as a loader of the JDK takes them.
+    public static URL[] urls(List<Path> places) {
+        return places.stream().map(ProgramLoader::url).toArray(URL[]::new);
+    }
+
+    /// Where it looks for classes.
+    public List<Path> places() {
+        return Arrays.stream(getURLs()).map(url -> Path.of(URI.create(url.toString()))).toList();
+    }
+
+    private static URL url(Path place) {
+        try {
+            return place.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException("no class path: " + place, e);
+        }
+    }
+
+    /// The parent is asked first, but not again for what it did not have when an earlier start
+    /// asked.
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!known.has(name)) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            var loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        var type = known.find(name);
+        if (type == null) {
+            throw new ClassNotFoundException(name);
+        }
+        int end = name.lastIndexOf('.');
+        if (end > 0 && getDefinedPackage(name.substring(0, end)) == null) {
+            define(name.substring(0, end), type);
+        }
+        return defineClass(name, type.bytes(), 0, type.bytes().length, type.source());
+    }
+
+    /// Defines a package, which may know its version from the jar.
+    private void define(String name, ClassCache.Changed type) {
+        if (type.manifest().isPresent()) {
+            definePackage(name, type.manifest().get(), type.source().getLocation());
+        } else {
+            definePackage(name, null, null, null, null, null, null, null);
+        }
+    }
+
+    @Override
+    public URL findResource(String name) {
+        return known.resource(name);
+    }
+
+    @Override
+    public Enumeration<URL> findResources(String name) {
+        return Collections.enumeration(known.resources(name));
+    }
+
+    @Override
+    public byte[] apply(byte[] type) {
+        return known.changed(type);
+    }
+}

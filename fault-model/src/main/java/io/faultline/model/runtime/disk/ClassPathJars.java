@@ -1,0 +1,81 @@
+package io.faultline.model.runtime.disk;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringTokenizer;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+
+/// The jars of a class path: those that it lists, and those that their manifests add by
+/// `Class-Path`. Manifests are read only when a jar is asked for that is not listed.
+final class ClassPathJars {
+
+    private static final String JAR = ".jar";
+
+    private final List<String> listed;
+    private volatile Set<String> all;
+
+    /// @param places absolute paths of jars and directories
+    ClassPathJars(Collection<String> places) {
+        listed = places.stream().filter(ClassPathJars::isJar).toList();
+    }
+
+    static boolean isJar(String path) {
+        return path.endsWith(JAR);
+    }
+
+    /// @param path absolute and normalized
+    boolean contains(String path) {
+        return isJar(path) && (listed.contains(path) || all().contains(path));
+    }
+
+    private Set<String> all() {
+        if (all == null) {
+            var found = new HashSet<String>();
+            var pending = new ArrayDeque<>(listed);
+            while (!pending.isEmpty()) {
+                var jar = pending.remove();
+                if (isJar(jar) && found.add(jar)) {
+                    pending.add(FileTree.canonical(jar));
+                    addNamed(Path.of(jar), pending);
+                }
+            }
+            all = found;
+        }
+        return all;
+    }
+
+    private static void addNamed(Path jar, Collection<String> named) {
+        for (var urls = new StringTokenizer(classPath(jar)); urls.hasMoreTokens(); ) {
+            named.add(resolve(jar, urls.nextToken()));
+        }
+    }
+
+    private static String classPath(Path jar) {
+        try (var file = new JarFile(jar.toFile(), false)) {
+            var manifest = file.getManifest();
+            return manifest == null
+                    ? ""
+                    : Objects.toString(
+                            manifest.getMainAttributes().get(Attributes.Name.CLASS_PATH), "");
+        } catch (IOException e) {
+            return ""; // A class loader skips a missing or damaged jar, too.
+        }
+    }
+
+    private static String resolve(Path jar, String url) {
+        try {
+            return Path.of(jar.toUri().resolve(URI.create(url))).normalize().toString();
+        } catch (IllegalArgumentException | FileSystemNotFoundException e) {
+            return jar.getParent() + "/" + url; // Class loaders accept characters that URI refuses.
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.jdk.Folder;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The root of a program's files. Beside what is in it, the program finds the JDK and all that
+/// classes are loaded from, where they really are: its own, and those of this program, which the
+/// JVM may need at any time.
+public final class RootDirectory implements Folder {
+
+    private static final String ROOT = "/";
+    private static final String HOSTS = "/etc/hosts";
+    private static final String ITSELF = "/.";
+
+    /// `MAXSYMLINKS` of Linux.
+    private static final int MOST_LINKS = 40;
+
+    private static final List<String> JVM_CLASS_PATH =
+            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                    .map(place -> LibraryDirectory.real(Path.of(place)))
+                    .toList();
+
+    private static final ClassPathJars JVM_JARS = new ClassPathJars(JVM_CLASS_PATH);
+
+    private final String root;
+
+    /// Folders that it finds whole.
+    private final List<String> shared = new ArrayList<>(List.of(NULL_DEVICE));
+
+    private final LibraryDirectory libraries;
+    private String hosts;
+
+    /// Without symbolic links in the root, resolving a name needs no system call.
+    private boolean mayHaveLinks;
+
+    /// @param root where it really is
+    public RootDirectory(String root, List<Path> classPath) {
+        this.root = FileTree.canonical(root);
+        this.libraries = new LibraryDirectory(classPath);
+        this.mayHaveLinks = mayHaveLinks(Path.of(this.root));
+        shared.add(System.getProperty("java.home"));
+        Stream.concat(classPath.stream().map(LibraryDirectory::real), JVM_CLASS_PATH.stream())
+                .filter(place -> !ClassPathJars.isJar(place))
+                .flatMap(place -> Stream.of(place, FileTree.canonical(place)))
+                .distinct()
+                .forEach(shared::add);
+    }
+
+    private static boolean mayHaveLinks(Path root) {
+        try (var tree = new FileTree(root)) {
+            return tree.entries().values().stream().anyMatch(PosixFileAttributes::isSymbolicLink);
+        } catch (IOException e) {
+            return Files.exists(root);
+        }
+    }
+
+    /// Has the names of all machines found in a real file, unless it has one of its own for them.
+    void setHosts(Path file) {
+        if (!Files.exists(Path.of(entry(HOSTS)), LinkOption.NOFOLLOW_LINKS)) {
+            hosts = file.toString();
+        }
+    }
+
+    @Override
+    public void expectLinks() {
+        mayHaveLinks = true;
+    }
+
+    @Override
+    public String real(String name) {
+        return resolve(name, true);
+    }
+
+    @Override
+    public String entry(String name) {
+        return name.endsWith(ITSELF)
+                ? resolve(name.substring(0, name.length() - ITSELF.length()), true)
+                : resolve(name, false);
+    }
+
+    private String resolve(String name, boolean followsLast) {
+        var real = locate(normal(name));
+        return mayHaveLinks && (isOwn(real) || name.contains(".."))
+                ? walk(name, followsLast)
+                : real;
+    }
+
+    /// Resolves one component after the other, as in `path_resolution(7)`.
+    private String walk(String name, boolean followsLast) {
+        var rest = new ArrayDeque<>(components(name));
+        var reached = "";
+        int links = 0;
+        while (!rest.isEmpty()) {
+            var component = rest.remove();
+            if (component.equals("..")) {
+                reached = reached.substring(0, Math.max(0, reached.lastIndexOf('/')));
+            } else if (!component.equals(".")) {
+                var next = reached + ROOT + component;
+                var target = followsLast || !rest.isEmpty() ? target(locate(next)) : null;
+                if (target == null) {
+                    reached = next;
+                } else if (++links > MOST_LINKS) {
+                    return LOOP;
+                } else {
+                    components(target).reversed().forEach(rest::addFirst);
+                    reached = target.startsWith(ROOT) ? "" : reached;
+                }
+            }
+        }
+        return locate(reached.isEmpty() ? ROOT : reached);
+    }
+
+    private static List<String> components(String name) {
+        return Stream.of(name.split(ROOT)).filter(part -> !part.isEmpty()).toList();
+    }
+
+    /// The target of a symbolic link in the root; null for anything else.
+    private String target(String real) {
+        try {
+            return isOwn(real) && Files.isSymbolicLink(Path.of(real))
+                    ? Folder.target(Files.readSymbolicLink(Path.of(real)).toString())
+                    : null;
+        } catch (IOException | InvalidPathException e) {
+            return null; // The program's own call fails on it, too.
+        }
+    }
+
+    /// @param whole an absolute name without `.`, `..` and links
+    private String locate(String whole) {
+        var other = whole.equals(HOSTS) ? hosts : libraries.real(whole);
+        if (other != null) {
+            return other;
+        }
+        return isBelow(shared, whole) || libraries.hasJar(whole) || JVM_JARS.contains(whole)
+                ? whole
+                : whole.equals(ROOT) ? root : root + whole;
+    }
+
+    @Override
+    public String seen(String real) {
+        if (real.equals(hosts)) {
+            return HOSTS;
+        }
+        return real.equals(root)
+                ? ROOT
+                : real.startsWith(root + ROOT) ? real.substring(root.length()) : real;
+    }
+
+    @Override
+    public boolean isOwn(String real) {
+        return real.equals(root) || real.startsWith(root + ROOT) || real.equals(LOOP);
+    }
+
+    private static boolean isBelow(List<String> places, String name) {
+        for (var place : places) {
+            if (name.startsWith(place)
+                    && (name.length() == place.length() || name.charAt(place.length()) == '/')) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The absolute name without `.` and `..`, so that nothing leads out of the root.
+    private static String normal(String name) {
+        if (name.startsWith(ROOT) && !name.contains("/.") && !name.contains("//")) {
+            return name.length() > 1 && name.endsWith(ROOT)
+                    ? name.substring(0, name.length() - 1)
+                    : name;
+        }
+        var parts = new ArrayDeque<String>();
+        for (var part : name.split(ROOT)) {
+            if (part.equals("..")) {
+                parts.pollLast();
+            } else if (!part.isEmpty() && !part.equals(".")) {
+                parts.add(part);
+            }
+        }
+        return ROOT + String.join(ROOT, parts);
+    }
+}

@@ -1,0 +1,78 @@
+package io.faultline.model.runtime.disk;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+
+/// Knows where a file of Linux has data: the rest was never written, and is empty. Programs reserve
+/// many times what they need for files that they have in memory, and Java cannot ask for this.
+final class SparseFile implements AutoCloseable {
+
+    private static final int SEEK_DATA = 3;
+
+    private static final MethodHandle OPEN =
+            function(
+                    "open",
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
+                    Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle LSEEK =
+            function(
+                    "lseek",
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_INT,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_INT));
+    private static final MethodHandle CLOSE =
+            function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+
+    private final int descriptor;
+
+    /// @param path of a file that can be read
+    SparseFile(String path) {
+        try (var arena = Arena.ofConfined()) {
+            descriptor = open(arena.allocateFrom(path));
+        }
+        if (descriptor < 0) {
+            throw new IllegalStateException("cannot open " + path);
+        }
+    }
+
+    @SuppressWarnings("restricted") // The JVMs in which programs run allow it.
+    private static MethodHandle function(
+            String name, FunctionDescriptor type, Linker.Option... options) {
+        var linker = Linker.nativeLinker();
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
+    }
+
+    private static int open(MemorySegment path) {
+        try {
+            return (int) OPEN.invokeExact(path, 0);
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /// The first place with data that is not before another; behind all places if there is none.
+    long nextData(long from) {
+        try {
+            long found = (long) LSEEK.invokeExact(descriptor, from, SEEK_DATA);
+            return found < 0 ? Long.MAX_VALUE : found;
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            int _ = (int) CLOSE.invokeExact(descriptor);
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
+    }
+}

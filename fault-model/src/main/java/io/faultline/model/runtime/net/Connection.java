@@ -1,0 +1,510 @@
+package io.faultline.model.runtime.net;
+
+import static io.faultline.jdk.Errno.ECONNREFUSED;
+import static io.faultline.jdk.Errno.ECONNRESET;
+import static io.faultline.jdk.Errno.EPIPE;
+import static io.faultline.jdk.Errno.ETIMEDOUT;
+
+import io.faultline.jdk.Address;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.network.SocketMessage;
+import io.faultline.model.network.SocketMessage.Course;
+import io.faultline.model.network.SocketMessage.Flag;
+import io.faultline.model.network.SocketMessage.Segment;
+import io.faultline.model.runtime.net.Options.Option;
+
+/// One end of a TCP connection (RFC 9293). It outlives the socket of the program until the other
+/// end has everything.
+final class Connection implements Ports.Holder {
+
+    /// Until when an answer to SYN has to come: six repetitions, `tcp_syn_retries` of Linux.
+    static final long PATIENCE_OF_CLIENTS = 127_000_000_000L;
+
+    /// The same for the answer to that: five repetitions, `tcp_synack_retries`.
+    static final long PATIENCE_OF_SERVERS = 63_000_000_000L;
+
+    /// How long a connection is remembered that is over, and how long one waits for the end of the
+    /// other direction that no program waits for: `tcp_fin_timeout`.
+    static final long MEMORY = 60_000_000_000L;
+
+    /// How long an acknowledgement may wait for data that take it along (RFC 1122, 4.2.3.2).
+    private static final long DELAY = 40_000_000;
+
+    /// So many segments at the start are acknowledged at once.
+    private static final int AT_ONCE = 16;
+
+    /// The least time between two responses to invalid segments: `tcp_invalid_ratelimit`.
+    private static final long INVALID_RATE_LIMIT = 500_000_000;
+
+    private static final long SECOND = 1_000_000_000;
+    private static final byte[] NO_BYTES = {};
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private enum State {
+        CONNECTING,
+        ACCEPTING,
+        OPEN,
+        /// Both directions have ended, this one first.
+        TIME_WAIT,
+        OVER
+    }
+
+    private final NetworkStack stack;
+    private final Address local;
+    private final Address remote;
+    private final Options options;
+    private final Sender sender;
+    private final Receiver receiver;
+    private final Course course = new Course();
+    private final int largest;
+    private Listener listener;
+    private Runnable changed = () -> {};
+    private State state;
+    private boolean isOrphan;
+    private boolean endedFirst;
+    private int error;
+
+    private long wake = NEVER;
+    private long acknowledgeAt = NEVER;
+    private long forgetAt = NEVER;
+    private long answersInvalidAt;
+    private long lastHeard;
+    private int probes;
+    private int received;
+    private long lastData;
+    private long unanswered;
+    private long takenInRow; // bytes, since the program wrote the last time
+    private boolean converses;
+
+    Connection(NetworkStack stack, Address local, Address remote, Options options) {
+        this.stack = stack;
+        this.local = local;
+        this.remote = remote;
+        this.options = options;
+        this.largest = stack.largestSegment(remote);
+        this.sender = new Sender(this, Kronos.currentTime(), largest);
+        this.receiver = new Receiver(options.get(Option.SO_RCVBUF));
+        this.lastHeard = Kronos.currentTime();
+    }
+
+    @Override
+    public Address local() {
+        return local;
+    }
+
+    Address remote() {
+        return remote;
+    }
+
+    @Override
+    public Options options() {
+        return options;
+    }
+
+    /// Has the socket of the program told when anything is different.
+    void tell(Runnable changed) {
+        this.changed = changed;
+    }
+
+    void connect() {
+        state = State.CONNECTING;
+        sender.open();
+    }
+
+    /// Answers a SYN that came for a listener.
+    void accept(Segment syn, Listener listener) {
+        this.listener = listener;
+        state = State.ACCEPTING;
+        receiver.begin(syn.end());
+        sender.hear(sender.next(), syn.beyond(), syn.window());
+        sender.open();
+    }
+
+    boolean isOpen() {
+        return state == State.OPEN;
+    }
+
+    boolean isConnecting() {
+        return state == State.CONNECTING || state == State.ACCEPTING;
+    }
+
+    boolean isOver() {
+        return state == State.OVER || state == State.TIME_WAIT;
+    }
+
+    /// Whether a new connection between the same ports may take its place (RFC 6191).
+    boolean givesWayTo(Segment segment) {
+        return state == State.TIME_WAIT
+                && segment.flag() == Flag.SYN
+                && segment.sequence() > receiver.next();
+    }
+
+    // What the program does.
+
+    int available() {
+        return receiver.available();
+    }
+
+    /// Whether the other end has said that nothing more comes.
+    boolean hasEnded() {
+        return receiver.hasEnded();
+    }
+
+    /// Whether a program may write, in the view of `poll`: a third of the buffer is free.
+    boolean hasRoom() {
+        return 3 * sender.held() <= 2 * room();
+    }
+
+    private long room() {
+        return options.has(Option.SO_SNDBUF)
+                ? options.get(Option.SO_SNDBUF)
+                : Math.clamp(sender.room(), Options.LEAST_SENT, Options.MOST_SENT);
+    }
+
+    int error() {
+        return error;
+    }
+
+    /// Why it is over; said once.
+    int takeError() {
+        int taken = error;
+        error = 0;
+        return taken;
+    }
+
+    /// @return how many bytes there were, up to `length`
+    int read(byte[] to, int offset, int length) {
+        int read = receiver.read(to, offset, length);
+        if (state == State.OPEN
+                && (receiver.hasNews()
+                        || acknowledgeAt != NEVER && !converses && receiver.available() == 0)) {
+            acknowledge();
+        }
+        return read;
+    }
+
+    /// @return how many bytes there was room for
+    int write(byte[] from, int offset, int length) {
+        int count = (int) Math.min(length, room() - sender.held());
+        if (count <= 0) {
+            return 0;
+        }
+        if (received > 0 && Kronos.currentTime() - lastData < DELAY) {
+            converses = true;
+        }
+        takenInRow = 0;
+        var bytes = new byte[count];
+        System.arraycopy(from, offset, bytes, 0, count);
+        sender.add(bytes);
+        return count;
+    }
+
+    /// Whether small segments need not wait for an acknowledgement of those before them.
+    boolean sendsAtOnce() {
+        return options.has(Option.TCP_NODELAY) || sender.hasEnded();
+    }
+
+    /// The program sends no more.
+    void end() {
+        if (!sender.hasEnded() && !isOver()) {
+            endedFirst = !receiver.hasEnded();
+            sender.end();
+        }
+    }
+
+    /// The program has closed its socket, or has ended.
+    ///
+    /// @param atOnce whether what has not been sent is given up
+    void close(boolean atOnce) {
+        changed = () -> {};
+        isOrphan = true;
+        if (isOver()) {
+            return;
+        }
+        if (state == State.CONNECTING) {
+            over();
+        } else if (atOnce || receiver.available() > 0) {
+            reset();
+        } else {
+            end();
+            forgetIfDone();
+        }
+    }
+
+    /// Breaks it off, and says so.
+    void reset() {
+        send(sender.next(), Flag.RST, NO_BYTES);
+        over();
+    }
+
+    // What the other end does.
+
+    void receive(Segment segment) {
+        if (state == State.OVER) {
+            return;
+        }
+        lastHeard = Kronos.currentTime();
+        probes = 0;
+        if (segment.flag() == Flag.RST) {
+            if (isExpected(segment)) {
+                takeReset();
+            }
+            return;
+        }
+        if (state == State.CONNECTING) {
+            receiveAnswer(segment);
+            return;
+        }
+        if (segment.flag() == Flag.SYN) {
+            if (state == State.ACCEPTING && !segment.acknowledges()) {
+                return; // Its answer will be repeated.
+            }
+            answerInvalid(); // A peer that has forgotten this connection finds out (RFC 5961).
+            return;
+        }
+        if (state == State.ACCEPTING && !establish(segment)) {
+            return;
+        }
+        takeData(segment);
+        if (segment.acknowledged() > sender.next()) {
+            return;
+        }
+        if (segment.acknowledges() && state != State.OVER) {
+            long held = sender.held();
+            sender.hear(segment.acknowledged(), segment.beyond(), segment.window());
+            if (sender.held() < held && hasRoom()) {
+                changed.run();
+            }
+        }
+        forgetIfDone();
+    }
+
+    private boolean isExpected(Segment reset) {
+        return state == State.CONNECTING
+                ? reset.acknowledged() == sender.next()
+                : reset.sequence() >= receiver.next()
+                        && reset.sequence() <= receiver.next() + receiver.offer();
+    }
+
+    private void takeReset() {
+        switch (state) {
+            case TIME_WAIT -> over(); // It was closed in order: no error (RFC 9293, 3.10.7.4).
+            case CONNECTING -> fail(ECONNREFUSED);
+            default -> fail(receiver.hasEnded() ? EPIPE : ECONNRESET);
+        }
+    }
+
+    private void receiveAnswer(Segment segment) {
+        if (segment.acknowledges() && segment.acknowledged() != sender.next()) {
+            stack.refuse(segment); // It is from a connection before this one.
+        } else if (segment.flag() == Flag.SYN) {
+            receiver.begin(segment.end());
+            if (segment.acknowledges()) {
+                state = State.OPEN;
+                sender.hear(segment.acknowledged(), segment.beyond(), segment.window());
+                acknowledge();
+                changed.run();
+            } else { // Both ends have begun at once.
+                state = State.ACCEPTING;
+                send(sender.acknowledged(), Flag.SYN, NO_BYTES);
+            }
+        }
+    }
+
+    /// The other end has heard that this one takes part.
+    private boolean establish(Segment segment) {
+        if (segment.acknowledged() != sender.next() || listener != null && listener.isFull()) {
+            return false;
+        }
+        state = State.OPEN;
+        if (listener == null) {
+            changed.run();
+        } else if (listener.isClosed()) {
+            reset();
+            return false;
+        } else {
+            listener.add(this);
+            listener = null;
+        }
+        return true;
+    }
+
+    private void takeData(Segment segment) {
+        if (segment.end() == segment.sequence()) {
+            if (segment.sequence() < receiver.next()) {
+                answerInvalid(); // A probe, or the late duplicate of an acknowledgement.
+            }
+            return;
+        }
+        if (isOrphan && segment.bytes().length > 0 && segment.end() > receiver.next()) {
+            reset(); // No program will ever read it.
+            return;
+        }
+        boolean hadGap = receiver.hasGap();
+        long before = receiver.next();
+        boolean isNext = receiver.take(segment);
+        long inRow = takenInRow + receiver.next() - before;
+        stack.observeInRow(this, takenInRow, inRow);
+        takenInRow = inRow;
+        received++;
+        lastData = lastHeard;
+        unanswered += segment.bytes().length;
+        if (!isNext
+                || hadGap
+                || segment.flag() == Flag.FIN
+                || unanswered > largest
+                || !converses && received <= AT_ONCE) {
+            acknowledge();
+        } else if (acknowledgeAt == NEVER) {
+            acknowledgeAt = Kronos.currentTime() + DELAY;
+            wakeAt(acknowledgeAt);
+        }
+        if (isNext) {
+            changed.run();
+        }
+    }
+
+    /// Both directions have ended. The side that ended first remembers that for a while.
+    private void forgetIfDone() {
+        if (state != State.OPEN || !sender.isDone()) {
+            return;
+        }
+        if (receiver.hasEnded()) {
+            if (endedFirst) {
+                state = State.TIME_WAIT;
+                forgetAt = Kronos.currentTime() + MEMORY;
+                wakeAt(forgetAt);
+                changed.run();
+            } else {
+                over();
+            }
+        } else if (isOrphan && forgetAt == NEVER) {
+            forgetAt = Kronos.currentTime() + MEMORY;
+            wakeAt(forgetAt);
+        }
+    }
+
+    private void fail(int error) {
+        this.error = error;
+        if (!isOrphan) {
+            stack.observe(this, error);
+        }
+        over();
+    }
+
+    /// Nothing is left of it but what the program has not read.
+    void over() {
+        state = State.OVER;
+        stack.forget(this);
+        changed.run();
+    }
+
+    // What it sends, and when.
+
+    void send(long sequence, Flag flag, byte[] bytes) {
+        boolean acknowledges = receiver.next() >= 0;
+        stack.send(
+                new Segment(
+                        local.host(),
+                        local.port(),
+                        remote.host(),
+                        remote.port(),
+                        sequence,
+                        acknowledges ? receiver.next() : SocketMessage.NOTHING,
+                        receiver.beyond(),
+                        receiver.offer(),
+                        flag,
+                        bytes,
+                        course));
+        unanswered = 0;
+        acknowledgeAt = NEVER;
+    }
+
+    private void acknowledge() {
+        send(sender.next(), Flag.NONE, NO_BYTES);
+    }
+
+    /// Acknowledges a SYN, or an empty segment before the window. The response may itself arrive
+    /// late and be acknowledged, so Linux limits the rate (`tcp_oow_rate_limited`).
+    private void answerInvalid() {
+        long now = Kronos.currentTime();
+        if (now >= answersInvalidAt) {
+            answersInvalidAt = now + INVALID_RATE_LIMIT;
+            acknowledge();
+        }
+    }
+
+    /// Asks whether the other end is there, and how much it takes: by a byte that it has got.
+    void probe() {
+        send(sender.acknowledged() - 1, Flag.NONE, NO_BYTES);
+    }
+
+    /// Has it look at the clock again at a time, or earlier.
+    void wakeAt(long time) {
+        if (time < wake) {
+            wake = time;
+            stack.wake(this, time);
+        }
+    }
+
+    /// The program wants something else of it from now on.
+    void optionsChanged() {
+        if (state == State.OPEN) {
+            wakeAt(probeAt());
+            sender.transmit();
+        }
+    }
+
+    /// When the other end is to be asked whether it is there, if nothing comes before.
+    private long probeAt() {
+        return options.has(Option.SO_KEEPALIVE) && !isOver()
+                ? lastHeard
+                        + SECOND
+                                * (options.get(Option.TCP_KEEPIDLE)
+                                        + (long) probes * options.get(Option.TCP_KEEPINTVL))
+                : NEVER;
+    }
+
+    /// A time has come for which it wanted to be woken.
+    void awake(long time) {
+        if (state == State.OVER || time != wake) {
+            return;
+        }
+        wake = NEVER;
+        if (forgetAt <= time) {
+            over();
+            return;
+        }
+        if (sender.due() <= time && !sender.expire(patience())) {
+            fail(ETIMEDOUT);
+            return;
+        }
+        if (acknowledgeAt <= time) {
+            converses = false;
+            acknowledge();
+        }
+        if (probeAt() <= time) {
+            if (probes++ >= options.get(Option.TCP_KEEPCNT)) {
+                fail(ETIMEDOUT);
+                return;
+            }
+            probe();
+        }
+        wakeAt(Math.min(Math.min(sender.due(), acknowledgeAt), Math.min(forgetAt, probeAt())));
+    }
+
+    private long patience() {
+        return switch (state) {
+            case CONNECTING -> PATIENCE_OF_CLIENTS;
+            case ACCEPTING -> PATIENCE_OF_SERVERS;
+            default -> isOrphan ? Sender.PATIENCE_OF_ORPHANS : Sender.PATIENCE;
+        };
+    }
+
+    // Its port.
+
+    @Override
+    public boolean reserves() {
+        return false;
+    }
+}

@@ -1,0 +1,478 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.Errno;
+import io.faultline.jdk.Sockets;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.jdk.UdpCalls;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Event;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.NonEvent;
+import io.faultline.model.Turn;
+import io.faultline.model.cluster.Beside;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.network.Endpoint;
+import io.faultline.model.network.Envelope;
+import io.faultline.model.network.Host;
+import io.faultline.model.network.Network;
+import io.faultline.model.network.SocketMessage;
+import io.faultline.model.network.SocketMessage.Datagram;
+import io.faultline.model.network.SocketMessage.Flag;
+import io.faultline.model.network.SocketMessage.PortUnreachable;
+import io.faultline.model.network.SocketMessage.Segment;
+import io.faultline.model.observation.ProgramObserved.PortClosed;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.SocketObserved.BytesReceived;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.model.observation.SocketObserved.Failure;
+import io.faultline.model.runtime.net.Options.Option;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What the operating system of a node does for the sockets of its programs: TCP and UDP over the
+/// [Network], as Linux does them with the settings that it comes with.
+///
+/// It goes on while programs are paused, as the operating system does when a garbage collector
+/// stops them: what others send is acknowledged until it fills the buffers.
+@Entity
+public class NetworkStack implements Endpoint, Sockets {
+
+    /// What a packet of Ethernet has room for beside the heads of IP and TCP, and one of loopback.
+    private static final int SEGMENT = 1448;
+
+    private static final int LOCAL_SEGMENT = 65_483;
+
+    private static final long SECOND = 1_000_000_000;
+
+    private static final byte[] NO_BYTES = {};
+    private static final long[] NOTHING = {};
+
+    private final Node node;
+    private final OperatingSystem host;
+    private final Network network;
+    private final NameService names;
+    private final int address;
+    private final Ports tcpPorts;
+    private final Ports udpPorts;
+    private final Map<Long, Connection> connections = new HashMap<>(); // looked up, never iterated
+    private final SortedMap<Integer, List<Listener>> listeners = new TreeMap<>();
+    private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // as connections
+    private final List<Runnable> watchers = new ArrayList<>();
+    private final Arrivals arrivals;
+
+    /// It goes on when all that runs on the node is killed.
+    private static final class OperatingSystem extends Beside {
+
+        OperatingSystem(Node node) {
+            super(node);
+        }
+
+        @Override
+        public boolean isUp() {
+            return node().hasPower();
+        }
+
+        @Override
+        public void receive(Envelope envelope) {
+            throw new IllegalStateException("sockets receive what it gets, but it got " + envelope);
+        }
+    }
+
+    NetworkStack(Node node, Network network, NameService names, int address) {
+        this.node = node;
+        this.host = new OperatingSystem(node);
+        this.network = network;
+        this.names = names;
+        this.address = address;
+        this.arrivals = new Arrivals(node.id());
+        var chance = Kronos.random("ports/" + node);
+        this.tcpPorts = new Ports(chance.nextInt(Short.MAX_VALUE));
+        this.udpPorts = new Ports(chance.nextInt(Short.MAX_VALUE));
+    }
+
+    @Override
+    @NonEvent
+    public Host host() {
+        return host;
+    }
+
+    @Override
+    @NonEvent
+    public int address() {
+        return address;
+    }
+
+    @Override
+    @NonEvent
+    public int lookup(String name) {
+        return names.lookup(name);
+    }
+
+    @Override
+    @NonEvent
+    public String name(int address) {
+        return names.name(address);
+    }
+
+    /// The names of all machines, as `/etc/hosts` has them.
+    @NonEvent
+    public String hosts() {
+        return names.hosts();
+    }
+
+    @Override
+    @NonEvent
+    public TcpCalls tcp() {
+        return new TcpSocket(this);
+    }
+
+    @Override
+    @NonEvent
+    public UdpCalls udp() {
+        return new UdpSocket(this);
+    }
+
+    /// The ports of TCP on which programs here wait for connections, in order.
+    @NonEvent
+    public SortedSet<Integer> listening() {
+        return Collections.unmodifiableSortedSet(new TreeSet<>(listeners.keySet()));
+    }
+
+    /// Has this done whenever those are others.
+    @NonEvent
+    public void watchListening(Runnable changed) {
+        watchers.add(changed);
+    }
+
+    /// The machine has lost its power: it knows of no connection any more, and no other machine is
+    /// told.
+    @NonEvent
+    public void powerOff() {
+        connections.clear();
+        udpSockets.clear();
+        tcpPorts.clear();
+        udpPorts.clear();
+        if (!listeners.isEmpty()) {
+            listeners.clear();
+            watchers.forEach(Runnable::run);
+        }
+    }
+
+    // What sockets need.
+
+    /// Whether an address is one of this machine.
+    boolean has(int host) {
+        return host == Address.ANY || host == address || Address.isLoopback(host);
+    }
+
+    /// The address from which it reaches another.
+    int sourceFor(int to) {
+        return Address.isLoopback(to) ? Address.LOOPBACK : address;
+    }
+
+    int largestSegment(Address to) {
+        return has(to.host()) ? LOCAL_SEGMENT : SEGMENT;
+    }
+
+    Ports tcpPorts() {
+        return tcpPorts;
+    }
+
+    Ports udpPorts() {
+        return udpPorts;
+    }
+
+    /// Whether the system may choose a port for a new connection.
+    boolean mayConnect(int port, Address remote) {
+        return tcpPorts.isForConnections(port) && !isConnected(port, remote);
+    }
+
+    boolean isConnected(int port, Address remote) {
+        return connections.containsKey(ends(remote.host(), remote.port(), port));
+    }
+
+    void add(Connection connection) {
+        connections.put(ends(connection), connection);
+        tcpPorts.take(connection.local().port(), connection);
+    }
+
+    void forget(Connection connection) {
+        if (connections.remove(ends(connection), connection)) {
+            tcpPorts.release(connection.local().port(), connection);
+        }
+    }
+
+    private static long ends(Connection connection) {
+        var remote = connection.remote();
+        return ends(remote.host(), remote.port(), connection.local().port());
+    }
+
+    /// What tells the connections of a machine apart.
+    private static long ends(int remoteHost, int remotePort, int localPort) {
+        return (long) remoteHost << 32 | (long) remotePort << 16 | localPort;
+    }
+
+    void add(Listener listener) {
+        int port = listener.local().port();
+        tcpPorts.take(port, listener);
+        if (!listeners.containsKey(port)) {
+            Kronos.observe(new PortOpened(port));
+        }
+        listeners.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(listener);
+        watchers.forEach(Runnable::run);
+    }
+
+    void remove(Listener listener) {
+        int port = listener.local().port();
+        var those = listeners.getOrDefault(port, List.of());
+        if (those.contains(listener)) {
+            tcpPorts.release(port, listener);
+            those.remove(listener);
+            if (those.isEmpty()) {
+                listeners.remove(port);
+                Kronos.observe(new PortClosed(port));
+            }
+            listener.close();
+            watchers.forEach(Runnable::run);
+        }
+    }
+
+    void add(UdpSocket socket) {
+        int port = socket.local().port();
+        udpPorts.take(port, socket);
+        udpSockets.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(socket);
+    }
+
+    void remove(UdpSocket socket) {
+        int port = socket.local().port();
+        var those = udpSockets.getOrDefault(port, List.of());
+        if (those.contains(socket)) { // It is not any more when the power was lost.
+            udpPorts.release(port, socket);
+            those.remove(socket);
+            if (those.isEmpty()) {
+                udpSockets.remove(port);
+            }
+        }
+    }
+
+    /// A connection is of no use any more.
+    void observe(Connection connection, int error) {
+        peer(connection)
+                .ifPresent(peer ->
+                        Kronos.observe(
+                                new ConnectionFailed(
+                                        node.id(),
+                                        peer,
+                                        port(connection),
+                                        switch (error) {
+                                            case Errno.ECONNREFUSED -> Failure.REFUSED;
+                                            case Errno.ETIMEDOUT -> Failure.TIMED_OUT;
+                                            default -> Failure.RESET;
+                                        })));
+    }
+
+    /// More has come over a connection in a row: it is observed if that reaches a size that
+    /// somebody asks for.
+    void observeInRow(Connection connection, long before, long now) {
+        for (var size : names.sizes()) {
+            if (before < size.count() && size.count() <= now) {
+                peer(connection)
+                        .ifPresent(peer ->
+                                Kronos.observe(
+                                        new BytesReceived(
+                                                peer, node.id(), port(connection), size)));
+            }
+        }
+    }
+
+    /// The other node that a connection goes to; nothing if it is this one, or none.
+    private Optional<NodeId> peer(Connection connection) {
+        return Optional.ofNullable(names.at(connection.remote().host()))
+                .filter(peer -> peer != this)
+                .map(peer -> peer.node.id());
+    }
+
+    /// The port that was connected to.
+    private int port(Connection connection) {
+        boolean isServer = listeners.containsKey(connection.local().port());
+        return (isServer ? connection.local() : connection.remote()).port();
+    }
+
+    /// Sends something to the machine that has its address. It is lost if none has, or if this one
+    /// has lost its power.
+    void send(SocketMessage message) {
+        int to =
+                switch (message) {
+                    case Segment segment -> segment.to();
+                    case Datagram datagram -> datagram.to();
+                    case PortUnreachable unreachable -> unreachable.to();
+                };
+        var receiver = has(to) ? this : names.at(to);
+        if (receiver != null && host.isUp()) {
+            network.send(host, receiver, message);
+        }
+    }
+
+    /// Sends something to all machines, of which some listen to the group that it is for.
+    void sendToAll(Datagram datagram, Options options) {
+        for (var receiver : names.stacks()) {
+            if (host.isUp()
+                    && (receiver == this
+                            ? options.has(Option.IP_MULTICAST_LOOP)
+                            : options.has(Option.IP_MULTICAST_TTL))) {
+                network.send(host, receiver, datagram);
+            }
+        }
+    }
+
+    /// Has a connection look at the clock.
+    void wake(Connection connection, long time) {
+        Kronos.after(
+                time - Kronos.currentTime(),
+                Turn.TIMER.ofNobody(),
+                () -> this.awake(connection, time));
+    }
+
+    /// A time has come for which a connection wanted to be woken.
+    @Event
+    void awake(Connection connection, long time) {
+        if (connections.get(ends(connection)) == connection) {
+            connection.awake(time);
+        }
+    }
+
+    // What comes.
+
+    @Override
+    public void receive(Envelope envelope) {
+        if (network.arrives(envelope)) {
+            if (envelope.from() != host && network.observesMessages() && arrivals.add(envelope)) {
+                Kronos.after(
+                        SECOND - Kronos.currentTime() % SECOND,
+                        Turn.SAMPLING.ofNobody(),
+                        () -> this.observeArrivals());
+            }
+            switch (envelope.message()) {
+                case Segment segment -> take(segment);
+                case Datagram datagram -> take(datagram);
+                case PortUnreachable unreachable -> take(unreachable);
+                default -> throw new IllegalStateException(this + " has no socket for " + envelope);
+            }
+        }
+    }
+
+    /// A second is over.
+    @Event
+    void observeArrivals() {
+        arrivals.observe();
+    }
+
+    private void take(Segment segment) {
+        var connection =
+                connections.get(ends(segment.from(), segment.fromPort(), segment.toPort()));
+        if (connection != null && connection.givesWayTo(segment)) {
+            connection.over();
+            connection = null;
+        }
+        if (connection != null) {
+            connection.receive(segment);
+            return;
+        }
+        var listener = listener(segment);
+        if (listener == null || segment.flag() != Flag.SYN || segment.acknowledges()) {
+            refuse(segment);
+        } else if (!listener.isFull()) {
+            accept(segment, listener);
+        }
+    }
+
+    private Listener listener(Segment segment) {
+        Listener found = null;
+        for (var listener : listeners.getOrDefault(segment.toPort(), List.of())) {
+            if (listener.local().host() == segment.to()) {
+                return listener;
+            }
+            if (listener.local().host() == Address.ANY) {
+                found = listener;
+            }
+        }
+        return found;
+    }
+
+    private void accept(Segment syn, Listener listener) {
+        var connection =
+                new Connection(
+                        this,
+                        new Address(syn.to(), syn.toPort()),
+                        new Address(syn.from(), syn.fromPort()),
+                        new Options(listener.options()));
+        add(connection);
+        connection.accept(syn, listener);
+    }
+
+    /// Says that there is no connection to which a segment belongs.
+    void refuse(Segment segment) {
+        if (segment.flag() != Flag.RST) {
+            send(
+                    new Segment(
+                            segment.to(),
+                            segment.toPort(),
+                            segment.from(),
+                            segment.fromPort(),
+                            Math.max(0, segment.acknowledged()),
+                            segment.end(),
+                            NOTHING,
+                            0,
+                            Flag.RST,
+                            NO_BYTES,
+                            new SocketMessage.Course()));
+        }
+    }
+
+    private void take(Datagram datagram) {
+        boolean isForOne = !Address.isMulticast(datagram.to());
+        for (var socket : udpSockets.getOrDefault(datagram.toPort(), List.of())) {
+            if (socket.isFor(datagram.to())
+                    && socket.listensTo(datagram.from(), datagram.fromPort())) {
+                socket.arrives(datagram);
+                if (isForOne) {
+                    return;
+                }
+            }
+        }
+        if (isForOne) {
+            send(
+                    new PortUnreachable(
+                            datagram.to(),
+                            datagram.toPort(),
+                            datagram.from(),
+                            datagram.fromPort()));
+        }
+    }
+
+    private void take(PortUnreachable unreachable) {
+        for (var socket : udpSockets.getOrDefault(unreachable.toPort(), List.of())) {
+            if (socket.remote() != null
+                    && socket.listensTo(unreachable.from(), unreachable.fromPort())) {
+                socket.refused();
+                return;
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "network of " + node;
+    }
+}

@@ -1,0 +1,309 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.network.SocketMessage.Flag;
+
+import java.util.ArrayDeque;
+
+/// What one end of a connection sends, and sends again until it has been acknowledged.
+final class Sender {
+
+    /// For how long a segment is sent again: `tcp_retries2` of Linux, 924.6 s.
+    static final long PATIENCE = 924_600_000_000L;
+
+    /// The same if the program has closed the socket: `tcp_orphan_retries`.
+    static final long PATIENCE_OF_ORPHANS = 102_200_000_000L;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Connection connection;
+    private final int largest;
+    private final ByteQueue unsent = new ByteQueue();
+    private final ArrayDeque<Flight> flights = new ArrayDeque<>();
+    private final RetransmissionTimeout timeout = new RetransmissionTimeout();
+    private final CongestionWindow congestion;
+
+    private long acknowledged;
+    private long next;
+    private long windowEnd;
+    private long smallEnd;
+    private long inFlight;
+    private long sent;
+    private long lastArrived;
+    private long shortest = NEVER;
+    private int lost;
+    private long silentSince = NEVER;
+    private long due = NEVER;
+    private boolean ends;
+    private boolean ended;
+
+    /// A segment that has not been acknowledged with all before it. Its number says how many were
+    /// sent before, repetitions included.
+    private static final class Flight {
+        private final long from;
+        private final long to;
+        private final Flag flag;
+        private final byte[] bytes;
+        private long sentAt;
+        private long number;
+        private boolean isRepeated;
+        private boolean isLost;
+        private boolean hasArrived;
+
+        Flight(long from, long to, Flag flag, byte[] bytes) {
+            this.from = from;
+            this.to = to;
+            this.flag = flag;
+            this.bytes = bytes;
+        }
+
+        long size() {
+            return to - from;
+        }
+    }
+
+    /// @param first where the sequence begins
+    /// @param largest the maximum number of bytes in a segment
+    Sender(Connection connection, long first, int largest) {
+        this.connection = connection;
+        this.acknowledged = first;
+        this.next = first;
+        this.windowEnd = first + 1;
+        this.smallEnd = first;
+        this.largest = largest;
+        this.congestion = new CongestionWindow(largest);
+    }
+
+    /// Where what it sends next begins.
+    long next() {
+        return next;
+    }
+
+    /// The first byte that has not been acknowledged.
+    long acknowledged() {
+        return acknowledged;
+    }
+
+    /// How many bytes of the program have not been acknowledged.
+    long held() {
+        return unsent.size() + next - acknowledged;
+    }
+
+    /// How large its buffer grows by itself as the way proves to be good.
+    long room() {
+        return 2 * congestion.bytes();
+    }
+
+    boolean hasEnded() {
+        return ends;
+    }
+
+    /// Whether the other end has acknowledged all, the end included.
+    boolean isDone() {
+        return ended && acknowledged == next;
+    }
+
+    void open() {
+        depart(Flag.SYN, new byte[0]);
+    }
+
+    void add(byte[] bytes) {
+        unsent.add(bytes);
+        transmit();
+    }
+
+    /// Nothing more is added.
+    void end() {
+        ends = true;
+        transmit();
+    }
+
+    /// Sends what may be sent now.
+    void transmit() {
+        if (lost > 0 && !repeatLost()) {
+            return;
+        }
+        while (unsent.size() > 0) {
+            int size = Math.min(unsent.size(), largest);
+            long free = Math.min(windowEnd - next, congestion.bytes() - inFlight);
+            if (free < size) {
+                if (free <= 0 || !flights.isEmpty()) {
+                    break;
+                }
+                size = (int) free;
+            }
+            if (size < largest && smallEnd > acknowledged && !connection.sendsAtOnce()) {
+                break; // Nagle's algorithm (RFC 896): one small segment at a time.
+            }
+            depart(Flag.NONE, unsent.take(size));
+            if (size < largest) {
+                smallEnd = next;
+            }
+        }
+        if (ends && !ended && unsent.size() == 0) {
+            ended = true;
+            depart(Flag.FIN, new byte[0]);
+        }
+        if (unsent.size() > 0 && flights.isEmpty() && due == NEVER) {
+            expectAnswer(); // The window is closed.
+        }
+    }
+
+    /// @return whether none is left
+    private boolean repeatLost() {
+        for (var flight : flights) {
+            if (flight.isLost) {
+                if (inFlight > 0 && inFlight + flight.size() > congestion.bytes()) {
+                    return false;
+                }
+                repeat(flight);
+            }
+        }
+        return true;
+    }
+
+    private void depart(Flag flag, byte[] bytes) {
+        var flight =
+                new Flight(next, next + bytes.length + (flag == Flag.NONE ? 0 : 1), flag, bytes);
+        next = flight.to;
+        inFlight += flight.size();
+        flight.sentAt = Kronos.currentTime();
+        flight.number = ++sent;
+        flights.add(flight);
+        connection.send(flight.from, flag, bytes);
+        if (due == NEVER) {
+            expectAnswer();
+        }
+    }
+
+    private void repeat(Flight flight) {
+        if (flight.isLost) {
+            flight.isLost = false;
+            lost--;
+            inFlight += flight.size();
+        }
+        flight.isRepeated = true;
+        flight.sentAt = Kronos.currentTime();
+        flight.number = ++sent;
+        connection.send(flight.from, flight.flag, flight.bytes);
+    }
+
+    /// Waits for an answer from now on.
+    private void expectAnswer() {
+        due = Kronos.currentTime() + timeout.nanos();
+        connection.wakeAt(due);
+    }
+
+    /// The other end has got everything before a byte, some of what follows, and says how much it
+    /// takes.
+    ///
+    /// @param beyond the beginning and the end of each part of that
+    void hear(long until, long[] beyond, long window) {
+        if (until > acknowledged || until + window > windowEnd) {
+            timeout.answered();
+        }
+        windowEnd = Math.max(windowEnd, until + window);
+        silentSince = NEVER;
+        if (until > acknowledged) {
+            long count = until - acknowledged;
+            acknowledged = until;
+            while (!flights.isEmpty() && flights.getFirst().to <= until) {
+                arrive(flights.removeFirst());
+            }
+            congestion.arrived(until, count);
+            due = Kronos.currentTime() + timeout.nanos();
+            connection.wakeAt(due);
+        }
+        if (beyond.length > 0) {
+            arrive(beyond);
+        }
+        if (flights.isEmpty()) {
+            due = NEVER;
+        }
+        transmit();
+    }
+
+    private void arrive(long[] beyond) {
+        int part = 0;
+        for (var flight : flights) {
+            while (part < beyond.length && beyond[part + 1] < flight.to) {
+                part += 2;
+            }
+            if (part == beyond.length) {
+                break;
+            }
+            if (beyond[part] <= flight.from) {
+                arrive(flight);
+            }
+        }
+        for (var flight : flights) {
+            if (flight.number < lastArrived && !flight.hasArrived && !flight.isLost) {
+                congestion.lost(flight.from, inFlight, next);
+                lose(flight);
+            }
+        }
+    }
+
+    /// A segment has arrived, and so none that was sent before it is still to come: the network
+    /// keeps their order (RFC 8985).
+    private void arrive(Flight flight) {
+        if (flight.hasArrived) {
+            return;
+        }
+        flight.hasArrived = true;
+        if (flight.isLost) {
+            flight.isLost = false;
+            lost--;
+        } else {
+            inFlight -= flight.size();
+        }
+        long roundTrip = Kronos.currentTime() - flight.sentAt;
+        if (!flight.isRepeated) {
+            timeout.measured(roundTrip);
+            shortest = Math.min(shortest, roundTrip);
+        }
+        if (roundTrip >= shortest) {
+            lastArrived = Math.max(lastArrived, flight.number);
+        }
+    }
+
+    private void lose(Flight flight) {
+        flight.isLost = true;
+        lost++;
+        inFlight -= flight.size();
+    }
+
+    /// When it has to be looked after, if nothing comes before.
+    long due() {
+        return due;
+    }
+
+    /// Nothing has come in time.
+    ///
+    /// @param patience how long it may go on without an answer
+    /// @return whether it does
+    boolean expire(long patience) {
+        long now = Kronos.currentTime();
+        if (silentSince == NEVER) {
+            silentSince = flights.isEmpty() ? now : flights.getFirst().sentAt;
+        }
+        if (now - silentSince >= patience) {
+            due = NEVER;
+            return false;
+        }
+        timeout.expired();
+        if (flights.isEmpty()) {
+            connection.probe();
+        } else {
+            congestion.timedOut(inFlight, next);
+            for (var flight : flights) {
+                if (!flight.isLost && !flight.hasArrived) {
+                    lose(flight);
+                }
+            }
+            repeat(flights.getFirst());
+        }
+        expectAnswer();
+        return true;
+    }
+}

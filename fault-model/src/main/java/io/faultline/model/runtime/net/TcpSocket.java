@@ -1,0 +1,239 @@
+package io.faultline.model.runtime.net;
+
+import static io.faultline.jdk.Errno.EADDRINUSE;
+import static io.faultline.jdk.Errno.EADDRNOTAVAIL;
+import static io.faultline.jdk.Errno.EAGAIN;
+import static io.faultline.jdk.Errno.EALREADY;
+import static io.faultline.jdk.Errno.EINPROGRESS;
+import static io.faultline.jdk.Errno.EINVAL;
+import static io.faultline.jdk.Errno.EISCONN;
+import static io.faultline.jdk.Errno.ENETUNREACH;
+import static io.faultline.jdk.Errno.ENOTCONN;
+import static io.faultline.jdk.Errno.EPIPE;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.model.runtime.net.Options.Option;
+
+/// A socket of TCP: it listens, or is one end of a connection, or neither yet.
+final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
+
+    private final NetworkStack stack;
+    private Address local = new Address(Address.ANY, 0);
+    private Listener listener;
+    private Connection connection;
+    private boolean hasEnded;
+    private boolean readsNoMore;
+    private boolean isClosed;
+
+    TcpSocket(NetworkStack stack) {
+        super(new Options());
+        this.stack = stack;
+    }
+
+    /// One that a listener accepts.
+    private TcpSocket(NetworkStack stack, Connection connection) {
+        super(connection.options());
+        this.stack = stack;
+        join(connection);
+    }
+
+    private void join(Connection connection) {
+        this.connection = connection;
+        this.local = connection.local();
+        connection.tell(this::changed);
+    }
+
+    @Override
+    public int bind(int host, int port) {
+        if (local.port() != 0) {
+            return -EINVAL;
+        }
+        if (!stack.has(host)) {
+            return -EADDRNOTAVAIL;
+        }
+        local = new Address(host, port);
+        int chosen = port == 0 ? stack.tcpPorts().choose(stack.tcpPorts()::isUnused) : port;
+        if (chosen == Ports.NONE || !stack.tcpPorts().isFree(chosen, this)) {
+            local = new Address(Address.ANY, 0);
+            return -EADDRINUSE;
+        }
+        local = new Address(host, chosen);
+        stack.tcpPorts().take(chosen, this);
+        return 0;
+    }
+
+    @Override
+    public int listen(int backlog) {
+        if (connection != null) {
+            return -EINVAL;
+        }
+        if (local.port() == 0) {
+            int bound = bind(local.host(), 0);
+            if (bound < 0) {
+                return bound;
+            }
+        }
+        if (listener == null) {
+            if (!stack.tcpPorts().isFree(local.port(), this)) {
+                return -EADDRINUSE;
+            }
+            stack.tcpPorts().release(local.port(), this);
+            listener = new Listener(local, options(), this::changed);
+            stack.add(listener);
+        }
+        listener.limit(backlog);
+        return 0;
+    }
+
+    @Override
+    public TcpSocket accept() {
+        var next = listener == null ? null : listener.next();
+        return next == null ? null : new TcpSocket(stack, next);
+    }
+
+    @Override
+    public int connect(int host, int port) {
+        if (connection != null) {
+            return connection.isConnecting() ? -EALREADY : -EISCONN;
+        }
+        if (listener != null) {
+            return -EISCONN;
+        }
+        if (Address.isMulticast(host)) {
+            return -ENETUNREACH;
+        }
+        var remote = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
+        int from = local.host() == Address.ANY ? stack.sourceFor(remote.host()) : local.host();
+        if (Address.isLoopback(from) != Address.isLoopback(remote.host())) {
+            return -EINVAL;
+        }
+        int source = local.port();
+        if (source == 0) {
+            source = stack.tcpPorts().choose(free -> stack.mayConnect(free, remote));
+            if (source == Ports.NONE) {
+                return -EADDRNOTAVAIL;
+            }
+        } else if (stack.isConnected(source, remote)) {
+            return -EADDRNOTAVAIL;
+        } else {
+            stack.tcpPorts().release(source, this);
+        }
+        join(new Connection(stack, new Address(from, source), remote, options()));
+        stack.add(connection);
+        connection.connect();
+        return -EINPROGRESS;
+    }
+
+    @Override
+    public int connected() {
+        if (connection == null) {
+            return -ENOTCONN;
+        }
+        int error = connection.takeError();
+        return error != 0 ? -error : connection.isConnecting() ? -EAGAIN : 0;
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) {
+        if (connection == null || connection.isConnecting()) {
+            return connection == null ? -ENOTCONN : -EAGAIN;
+        }
+        if (connection.available() > 0) {
+            return connection.read(to, offset, length);
+        }
+        int error = connection.hasEnded() ? 0 : connection.takeError();
+        return error != 0 ? -error : endsReading() ? 0 : -EAGAIN;
+    }
+
+    private boolean endsReading() {
+        return readsNoMore || connection.hasEnded() || connection.isOver();
+    }
+
+    @Override
+    public int available() {
+        return connection == null ? 0 : connection.available();
+    }
+
+    @Override
+    public int write(byte[] from, int offset, int length) {
+        if (connection == null || connection.isConnecting()) {
+            return connection == null ? -EPIPE : -EAGAIN;
+        }
+        int error = connection.takeError();
+        if (error != 0 || hasEnded || connection.isOver()) {
+            return error != 0 ? -error : -EPIPE;
+        }
+        int written = connection.write(from, offset, length);
+        return written == 0 && length > 0 ? -EAGAIN : written;
+    }
+
+    @Override
+    public int shutdown(boolean reading, boolean writing) {
+        if (connection == null || connection.isConnecting()) {
+            return -ENOTCONN;
+        }
+        readsNoMore |= reading;
+        if (writing) {
+            hasEnded = true;
+            connection.end();
+        }
+        changed();
+        return 0;
+    }
+
+    @Override
+    public int ready() {
+        if (listener != null) {
+            return listener.isEmpty() ? 0 : IN;
+        }
+        if (connection == null) {
+            return OUT | HANGUP;
+        }
+        if (connection.error() != 0) {
+            return IN | OUT | ERROR | HANGUP;
+        }
+        if (connection.isConnecting()) {
+            return 0;
+        }
+        boolean ends = endsReading();
+        boolean ended = hasEnded || connection.isOver();
+        return (ends || connection.available() > 0 ? IN : 0)
+                | (ended || connection.hasRoom() ? OUT : 0)
+                | (ends && ended ? HANGUP : 0);
+    }
+
+    @Override
+    public int setOption(int level, int option, int value) {
+        int result = super.setOption(level, option, value);
+        if (connection != null) {
+            connection.optionsChanged();
+        }
+        return result;
+    }
+
+    @Override
+    public Address local() {
+        return local;
+    }
+
+    @Override
+    public Address remote() {
+        return connection == null ? null : connection.remote();
+    }
+
+    @Override
+    public void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        if (listener != null) {
+            stack.remove(listener);
+        } else if (connection != null) {
+            connection.close(options().get(Option.SO_LINGER) == 0);
+        } else if (local.port() != 0) {
+            stack.tcpPorts().release(local.port(), this);
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.faultline.model.runtime.net;
+
+import static io.faultline.jdk.Errno.EACCES;
+import static io.faultline.jdk.Errno.EADDRINUSE;
+import static io.faultline.jdk.Errno.EADDRNOTAVAIL;
+import static io.faultline.jdk.Errno.EAGAIN;
+import static io.faultline.jdk.Errno.ECONNREFUSED;
+import static io.faultline.jdk.Errno.EDESTADDRREQ;
+import static io.faultline.jdk.Errno.EINVAL;
+import static io.faultline.jdk.Errno.EMSGSIZE;
+import static io.faultline.jdk.Errno.ENETUNREACH;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.UdpCalls;
+import io.faultline.model.network.SocketMessage.Datagram;
+import io.faultline.model.runtime.net.Options.Option;
+
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
+
+/// A socket of UDP: what it sends may get lost, come late, or come twice.
+final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
+
+    /// The most that IPv4 has room for.
+    private static final int LARGEST = 65_507;
+
+    /// What Linux keeps for a program that does not read: `rmem_default`, in which each datagram
+    /// takes its own size and that of its head.
+    private static final int ROOM = 212_992;
+
+    private static final int HEAD = 512;
+
+    private final NetworkStack stack;
+    private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
+    private final Set<Integer> groups = new HashSet<>(); // asked for members, never iterated
+    private Address local = new Address(Address.ANY, 0);
+    private Address remote;
+    private Address sender;
+    private int used;
+    private int error;
+    private boolean isClosed;
+
+    UdpSocket(NetworkStack stack) {
+        super(new Options());
+        this.stack = stack;
+    }
+
+    @Override
+    public int bind(int host, int port) {
+        if (local.port() != 0) {
+            return -EINVAL;
+        }
+        if (!stack.has(host) && !Address.isMulticast(host)) {
+            return -EADDRNOTAVAIL;
+        }
+        var ports = stack.udpPorts();
+        local = new Address(host, port);
+        int chosen = port == 0 ? ports.choose(ports::isUnused) : port;
+        if (chosen == Ports.NONE || !ports.isFree(chosen, this)) {
+            local = new Address(Address.ANY, 0);
+            return -EADDRINUSE;
+        }
+        local = new Address(host, chosen);
+        stack.add(this);
+        return 0;
+    }
+
+    /// Has it send to one address, and receive from there alone.
+    @Override
+    public int connect(int host, int port) {
+        if (Address.isMulticast(host)) {
+            return -ENETUNREACH;
+        }
+        int bound = bindIfNeeded();
+        if (bound < 0) {
+            return bound;
+        }
+        remote = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
+        if (local.host() == Address.ANY) {
+            stack.remove(this);
+            local = new Address(stack.sourceFor(remote.host()), local.port());
+            stack.add(this);
+        }
+        return 0;
+    }
+
+    @Override
+    public void disconnect() {
+        remote = null;
+    }
+
+    private int bindIfNeeded() {
+        return local.port() == 0 ? bind(local.host(), 0) : 0;
+    }
+
+    @Override
+    public int write(byte[] from, int offset, int length) {
+        return remote == null ? -EDESTADDRREQ : send(from, offset, length, remote);
+    }
+
+    @Override
+    public int send(byte[] from, int offset, int length, Address to) {
+        if (error != 0) {
+            return -takeError();
+        }
+        if (length > LARGEST) {
+            return -EMSGSIZE;
+        }
+        if (to.host() == Address.BROADCAST) {
+            return options().has(Option.SO_BROADCAST) ? -ENETUNREACH : -EACCES;
+        }
+        int bound = bindIfNeeded();
+        if (bound < 0) {
+            return bound;
+        }
+        var bytes = new byte[length];
+        System.arraycopy(from, offset, bytes, 0, length);
+        int host = to.host() == Address.ANY ? Address.LOOPBACK : to.host();
+        boolean isChosen = local.host() != Address.ANY && !Address.isMulticast(local.host());
+        int source = isChosen ? local.host() : stack.sourceFor(host);
+        var datagram = new Datagram(source, local.port(), host, to.port(), bytes);
+        if (Address.isMulticast(host)) {
+            stack.sendToAll(datagram, options());
+        } else {
+            stack.send(datagram);
+        }
+        return length;
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) {
+        if (error != 0 || arrived.isEmpty()) {
+            return error != 0 ? -takeError() : -EAGAIN;
+        }
+        var first = arrived.poll();
+        var bytes = first.bytes();
+        used -= bytes.length + HEAD;
+        sender = new Address(first.from(), first.fromPort());
+        int count = Math.min(length, bytes.length);
+        System.arraycopy(bytes, 0, to, offset, count);
+        return count;
+    }
+
+    @Override
+    public Address sender() {
+        return sender;
+    }
+
+    @Override
+    public int available() {
+        return arrived.isEmpty() ? 0 : arrived.getFirst().bytes().length;
+    }
+
+    private int takeError() {
+        int taken = error;
+        error = 0;
+        return taken;
+    }
+
+    @Override
+    public int join(int group, boolean joins) {
+        boolean isNew = joins ? groups.add(group) : groups.remove(group);
+        return isNew ? 0 : joins ? -EADDRINUSE : -EADDRNOTAVAIL;
+    }
+
+    /// Whether it is for this socket, as far as the receiver is concerned.
+    boolean isFor(int host) {
+        return (local.host() == host || local.host() == Address.ANY)
+                && (!Address.isMulticast(host) || groups.contains(host));
+    }
+
+    /// Whether it is for this socket, as far as the sender is concerned.
+    boolean listensTo(int host, int port) {
+        return remote == null || remote.host() == host && remote.port() == port;
+    }
+
+    void arrives(Datagram datagram) {
+        int size = datagram.bytes().length + HEAD;
+        int chosen = options().get(Option.SO_RCVBUF);
+        int room = chosen > 0 ? 2 * chosen : ROOM;
+        if (used + size <= room) {
+            used += size;
+            arrived.add(datagram);
+            changed();
+        }
+    }
+
+    /// There is no such port where it is connected.
+    void refused() {
+        error = ECONNREFUSED;
+        changed();
+    }
+
+    @Override
+    public int ready() {
+        return OUT | (arrived.isEmpty() ? 0 : IN) | (error == 0 ? 0 : IN | ERROR);
+    }
+
+    @Override
+    public Address local() {
+        return local;
+    }
+
+    @Override
+    public Address remote() {
+        return remote;
+    }
+
+    @Override
+    public void close() {
+        if (!isClosed && local.port() != 0) {
+            stack.remove(this);
+        }
+        isClosed = true;
+    }
+}

@@ -1,0 +1,190 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.AccessFlags;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassElement;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.reflect.AccessFlag;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Lets the classes that are [added][AddedClasses] to the JDK reach what is private there: members
+/// that they name become visible in their package, and classes that they extend and fields that
+/// they may write are final no more.
+///
+/// Nothing becomes public, or a method of a program could override it by chance.
+final class AccessWidener {
+
+    private final InstalledJdk jdk;
+
+    /// What is opened of each class: `name` and descriptor.
+    private final Map<String, Set<String>> members = new HashMap<>();
+
+    private final Set<String> extended = new HashSet<>();
+    private final Set<String> missing = new TreeSet<>();
+
+    /// Fields that classes of the JDK get, since ours keep something in them: their names begin so.
+    private static final String NEW_FIELD = "faultline";
+
+    private final Map<String, Map<String, FieldRefEntry>> fields = new HashMap<>();
+
+    AccessWidener(InstalledJdk jdk, Map<String, byte[]> added) {
+        this.jdk = jdk;
+        added.forEach((name, bytes) -> need(ClassFile.of().parse(bytes), added));
+    }
+
+    private void need(ClassModel type, Map<String, byte[]> added) {
+        type.superclass().ifPresent(it -> extended.add(it.asInternalName()));
+        for (var entry : type.constantPool()) {
+            if (entry instanceof MemberRefEntry member) {
+                need(member, added);
+            }
+        }
+    }
+
+    private void need(MemberRefEntry member, Map<String, byte[]> added) {
+        var owner = Optional.of(member.owner().asInternalName());
+        while (owner.isPresent() && added.containsKey(owner.get())) {
+            var type = ClassFile.of().parse(added.get(owner.get()));
+            if (declares(type, member) || type.flags().has(AccessFlag.INTERFACE)) {
+                return;
+            }
+            owner = type.superclass().map(ClassEntry::asInternalName);
+        }
+        if (owner.isEmpty() || owner.get().startsWith("[")) {
+            return;
+        }
+        if (member instanceof FieldRefEntry field
+                && field.name().stringValue().startsWith(NEW_FIELD)) {
+            fields.computeIfAbsent(owner.get(), _ -> new TreeMap<>())
+                    .put(field.name().stringValue(), field);
+            members.computeIfAbsent(owner.get(), _ -> new HashSet<>());
+            return;
+        }
+        var first = jdk.find(owner.get());
+        for (var type = first; type.isPresent(); ) {
+            if (declares(type.get(), member)) {
+                members.computeIfAbsent(
+                                type.get().thisClass().asInternalName(), _ -> new HashSet<>())
+                        .add(key(member));
+                return;
+            }
+            type = type.get().superclass().flatMap(it -> jdk.find(it.asInternalName()));
+        }
+        if (first.filter(it -> it.flags().has(AccessFlag.INTERFACE) || isAbstract(it)).isEmpty()) {
+            missing.add(owner.get().replace('/', '.') + "." + key(member));
+        }
+    }
+
+    /// Whether it may have the method from an interface.
+    private static boolean isAbstract(ClassModel type) {
+        return !type.interfaces().isEmpty();
+    }
+
+    private static String key(MemberRefEntry member) {
+        return member.name().stringValue() + member.type().stringValue();
+    }
+
+    private static boolean declares(ClassModel type, MemberRefEntry member) {
+        return member instanceof FieldRefEntry
+                ? type.fields().stream().anyMatch(it -> isMeant(member, it))
+                : type.methods().stream().anyMatch(it -> isMeant(member, it));
+    }
+
+    private static boolean isMeant(MemberRefEntry member, FieldModel field) {
+        return field.fieldName().equals(member.name())
+                || field.fieldName().equalsString(member.name().stringValue())
+                        && field.fieldType().equalsString(member.type().stringValue());
+    }
+
+    private static boolean isMeant(MemberRefEntry member, MethodModel method) {
+        return method.methodName().equalsString(member.name().stringValue())
+                && method.methodType().equalsString(member.type().stringValue());
+    }
+
+    /// What the added classes need and this JDK does not have.
+    Set<String> missing() {
+        return missing;
+    }
+
+    /// The internal names of the classes that have to be opened.
+    Set<String> classes() {
+        return members.keySet();
+    }
+
+    /// A class of the JDK, with what the added classes need.
+    ClassModel open(ClassModel type) {
+        var name = type.thisClass().asInternalName();
+        var more =
+                ClassTransform.endHandler(to -> {
+                    for (var field : fields.getOrDefault(name, Map.of()).values()) {
+                        to.withField(field.name(), field.type(), it -> it.withFlags(0));
+                    }
+                });
+        ClassTransform opening =
+                (to, element) ->
+                        open(
+                                to,
+                                element,
+                                extended.contains(name),
+                                members.getOrDefault(name, Set.of()));
+        return ClassFile.of().parse(ClassFile.of().transformClass(type, opening.andThen(more)));
+    }
+
+    /// @param needed what is opened of the class
+    private static void open(
+            ClassBuilder to, ClassElement element, boolean isExtended, Set<String> needed) {
+        switch (element) {
+            case AccessFlags flags when isExtended ->
+                    to.withFlags(flags.flagsMask() & ~ClassFile.ACC_FINAL);
+            case FieldModel field
+                    when needed.contains(
+                            field.fieldName().stringValue() + field.fieldType().stringValue()) ->
+                    to.transformField(
+                            field,
+                            (f, e) -> {
+                                if (e instanceof AccessFlags flags) {
+                                    f.withFlags(opened(flags));
+                                } else {
+                                    f.with(e);
+                                }
+                            });
+            case MethodModel method
+                    when needed.contains(
+                            method.methodName().stringValue()
+                                    + method.methodType().stringValue()) ->
+                    to.transformMethod(
+                            method,
+                            (m, e) -> {
+                                if (e instanceof AccessFlags flags) {
+                                    m.withFlags(visible(flags.flagsMask()));
+                                } else {
+                                    m.with(e);
+                                }
+                            });
+            default -> to.with(element);
+        }
+    }
+
+    private static int opened(AccessFlags flags) {
+        int visible = visible(flags.flagsMask());
+        return flags.has(AccessFlag.STATIC) ? visible : visible & ~ClassFile.ACC_FINAL;
+    }
+
+    /// For the whole package, unless it is public.
+    private static int visible(int flags) {
+        return (flags & ClassFile.ACC_PUBLIC) != 0 ? flags : flags & ~ClassFile.ACC_PRIVATE;
+    }
+}

@@ -1,0 +1,37 @@
+package io.faultline.model.runtime.patch;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The class files that are added to `java.base`: those of `src/jdk`, and the package by which they
+/// speak with the rest of Faultline. The build puts them all into one folder.
+public final class AddedClasses {
+
+    private static final String FOLDER = "java.base/";
+
+    private AddedClasses() {}
+
+    /// All of them by internal name.
+    public static Map<String, byte[]> classes() {
+        var classes = new TreeMap<String, byte[]>();
+        new String(read("classes"), StandardCharsets.UTF_8)
+                .lines()
+                .forEach(name -> classes.put(name, read(name + ".class")));
+        return classes;
+    }
+
+    private static byte[] read(String file) {
+        try (var in = AddedClasses.class.getClassLoader().getResourceAsStream(FOLDER + file)) {
+            if (in == null) {
+                throw new IllegalStateException(
+                        "Faultline was not built whole: it lacks " + FOLDER + file);
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,422 @@
+package io.faultline.model.runtime.patch;
+
+import io.faultline.model.runtime.patch.Replacements.Replacement;
+
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassElement;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.Superclass;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.InterfaceMethodRefEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.DynamicCallSiteDesc;
+import java.lang.constant.MethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+
+/// Has classes call and make what [Replacements] say, in the place of what they name.
+public final class CallRedirector {
+
+    private static final String CONSTRUCTOR = "<init>";
+    private static final String HASH_CODE = "hashCode";
+    private static final MethodTypeDesc HASH_OF_OBJECT =
+            MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Object);
+    private static final Pattern HASHED_BY_VALUE =
+            Pattern.compile("Ljava/(lang/String|util/(List|Set|Map|Map\\$Entry));");
+
+    /// The JVM does not verify the classes of its JDK, and is told not to verify those of programs:
+    /// only that takes stack maps.
+    private static final ClassFile CLASSES =
+            ClassFile.of(
+                    ClassFile.StackMapsOption.DROP_STACK_MAPS,
+                    ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
+
+    private static final ClassDesc TIME_SLICE = ClassDesc.of("io.faultline.jdk.TimeSlice");
+    private static final ClassDesc REFUSAL = ClassDesc.of("io.faultline.jdk.Refusal");
+    private static final ClassDesc PROGRAMS = ClassDesc.of("java.lang.ProgramThreads");
+    private static final MethodTypeDesc IS_HERE = MethodTypeDesc.of(ConstantDescs.CD_boolean);
+    private static final MethodTypeDesc CHECK =
+            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
+
+    private final Replacements replacements;
+    private final NativeMethods natives;
+    private final boolean isInterruptible;
+    private final BiPredicate<CodeBuilder, InvokeInstruction> more;
+    private final Set<Replacement> used = new HashSet<>();
+
+    /// @param natives knows what native methods may do
+    /// @param isInterruptible whether threads of programs can be interrupted between any two steps
+    /// @param more calls something else than what a class names, if it returns true
+    public CallRedirector(
+            Replacements replacements,
+            NativeMethods natives,
+            boolean isInterruptible,
+            BiPredicate<CodeBuilder, InvokeInstruction> more) {
+        this.replacements = replacements;
+        this.natives = natives;
+        this.isInterruptible = isInterruptible;
+        this.more = more;
+    }
+
+    /// The replacements that there was a use for.
+    Set<Replacement> used() {
+        return used;
+    }
+
+    /// The changed class; empty if nothing in it is replaced.
+    ///
+    /// @param caller its full name, or [Replacements#PROGRAMS]
+    public Optional<byte[]> apply(ClassModel type, String caller) {
+        boolean isProgram = caller.equals(Replacements.PROGRAMS);
+        if (!isProgram && !isConcerned(type) && !InitialiserHooks.isBusy(type)) {
+            return Optional.empty();
+        }
+        var change = new Change(caller);
+        var changed =
+                CLASSES.transformClass(
+                        type,
+                        (to, element) -> {
+                            if (element instanceof MethodModel method) {
+                                to.transformMethod(
+                                        method,
+                                        MethodTransform.transformingCode(
+                                                change.of(method, isProgram)));
+                            } else {
+                                change.replaceSuperclass(to, element);
+                            }
+                        });
+        return change.isAny ? Optional.of(changed) : Optional.empty();
+    }
+
+    /// Whether it names anything that is replaced somewhere.
+    private boolean isConcerned(ClassModel type) {
+        for (var entry : type.constantPool()) {
+            if (entry instanceof MemberRefEntry member
+                            && (replacements.concern(
+                                            member.owner().asInternalName(),
+                                            member.name().stringValue())
+                                    || natives.isUnknown(
+                                            member.owner().asInternalName(),
+                                            member.name().stringValue()))
+                    || entry instanceof InterfaceMethodRefEntry method
+                            && method.name().equalsString(HASH_CODE)
+                    || entry instanceof FieldRefEntry field
+                            && replacements.statics().contains(field)
+                    || entry instanceof ClassEntry named
+                            && replacements.concern(named.asInternalName())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// What is done with one class.
+    private final class Change {
+        private final String caller;
+        private boolean isAny;
+
+        Change(String caller) {
+            this.caller = caller;
+        }
+
+        /// What is done with the code of a method.
+        private CodeTransform of(MethodModel method, boolean isProgram) {
+            CodeTransform calls = this::replace;
+            if (isProgram) {
+                return calls.andThen(CodeTransform.ofStateful(this::loops))
+                        .andThen(this::replaceOwnField);
+            }
+            if (!InitialiserHooks.is(method)) {
+                return calls.andThen(this::replaceOwnField);
+            }
+            // What a class of the JDK does when it is initialised is for the whole JVM.
+            isAny |= InitialiserHooks.isBusy(method);
+            return InitialiserHooks.isBusy(method)
+                    ? calls.andThen(InitialiserHooks.bracket(method))
+                    : calls;
+        }
+
+        private Replacement use(Replacement replacement) {
+            used.add(replacement);
+            isAny = true;
+            return replacement;
+        }
+
+        /// Reads and writes fields of which each program has its own.
+        private void replaceOwnField(CodeBuilder to, CodeElement element) {
+            if (element instanceof FieldInstruction access
+                    && (access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC)
+                    && replacements.statics().contains(access.field())) {
+                isAny = true;
+                replacements.statics().redirect(to, access);
+            } else {
+                to.with(element);
+            }
+        }
+
+        /// Has each loop of a method come by [io.faultline.jdk.TimeSlice] whenever it begins anew.
+        private CodeTransform loops() {
+            var passed = new HashSet<Label>();
+            return (to, element) -> {
+                if (element instanceof LabelTarget target) {
+                    passed.add(target.label());
+                } else if (element instanceof BranchInstruction branch
+                                && passed.contains(branch.target())
+                        || isInterruptible && isShared(element)) {
+                    to.invokestatic(TIME_SLICE, "point", ConstantDescs.MTD_void);
+                    isAny = true;
+                }
+                to.with(element);
+            };
+        }
+
+        /// Whether other threads may see what is done, or have done something to it.
+        private static boolean isShared(CodeElement element) {
+            return element instanceof FieldInstruction
+                    || element instanceof InvokeInstruction call
+                            && call.opcode() != Opcode.INVOKESPECIAL
+                            && call.owner().asInternalName().startsWith("java/util/");
+        }
+
+        private void replaceSuperclass(ClassBuilder to, ClassElement element) {
+            var other =
+                    element instanceof Superclass parent
+                            ? ofClass(parent.superclassEntry().asSymbol())
+                            : Optional.<ClassDesc>empty();
+            if (other.isPresent()) {
+                to.withSuperclass(other.get());
+            } else {
+                to.with(element);
+            }
+        }
+
+        private Optional<ClassDesc> ofClass(ClassDesc type) {
+            return type.isArray()
+                    ? Optional.empty()
+                    : replacements
+                            .ofClass(caller, Replacements.internal(type))
+                            .map(it -> use(it).owner());
+        }
+
+        private void replace(CodeBuilder to, CodeElement element) {
+            boolean isDone =
+                    switch (element) {
+                        case InvokeInstruction call when more.test(to, call) -> isAny = true;
+                        case InvokeInstruction call -> replaceCall(to, call);
+                        case FieldInstruction access when access.opcode() == Opcode.GETSTATIC ->
+                                call(
+                                        to,
+                                        access,
+                                        access.owner().asSymbol(),
+                                        access.name().stringValue(),
+                                        MethodTypeDesc.of(access.typeSymbol()));
+                        case NewObjectInstruction made -> {
+                            var other = ofClass(made.className().asSymbol());
+                            other.ifPresent(to::new_);
+                            yield other.isPresent();
+                        }
+                        case InvokeDynamicInstruction made -> replaceHandles(to, made);
+                        default -> false;
+                    };
+            if (!isDone) {
+                to.with(element);
+            }
+        }
+
+        private boolean replaceCall(CodeBuilder to, InvokeInstruction call) {
+            var owner = call.owner().asSymbol();
+            var type = call.typeSymbol();
+            if (call.name().equalsString(CONSTRUCTOR)) {
+                var other = ofClass(owner);
+                other.ifPresent(it -> to.invokespecial(it, CONSTRUCTOR, type));
+                return other.isPresent();
+            }
+            if (call.opcode() == Opcode.INVOKESPECIAL && call.name().equalsString(HASH_CODE)) {
+                // A class that has one asks for that of Object.
+                isAny |= owner.equals(ConstantDescs.CD_Object);
+                return owner.equals(ConstantDescs.CD_Object)
+                        && call(
+                                to,
+                                call,
+                                ClassDesc.of("java.lang.System"),
+                                "identityHashCode",
+                                HASH_OF_OBJECT);
+            }
+            if (call.opcode() != Opcode.INVOKESPECIAL
+                    && call.opcode() != Opcode.INVOKESTATIC
+                    && mayInheritHashCode(
+                            owner, call.name().stringValue(), type, call.isInterface())) {
+                return call(to, call, ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT);
+            }
+            boolean isReplaced =
+                    call(
+                            to,
+                            call,
+                            owner,
+                            call.name().stringValue(),
+                            call.opcode() == Opcode.INVOKESTATIC
+                                    ? type
+                                    : type.insertParameterTypes(0, owner));
+            var name = call.owner().asInternalName();
+            if (isReplaced || !natives.isUnknown(name, call.name().stringValue())) {
+                return isReplaced;
+            }
+            isAny = true;
+            if (NativeMethods.isMeasuring(name, call.name().stringValue())
+                    && (type.returnType().isPrimitive())) {
+                to.invokestatic(PROGRAMS, "isHere", IS_HERE);
+                to.ifThenElse(here -> returnZero(here, call), outside -> outside.with(call));
+                return true;
+            }
+            to.loadConstant(name.replace('/', '.') + "." + call.name());
+            to.invokestatic(REFUSAL, "unlessOutside", CHECK);
+            return false;
+        }
+
+        /// Whether a call that names another type than `Object` can reach `Object.hashCode`. javac
+        /// names an interface since JDK 18; other compilers also name classes.
+        private boolean mayInheritHashCode(
+                ClassDesc owner, String method, MethodTypeDesc type, boolean isInterface) {
+            return method.equals(HASH_CODE)
+                    && type.equals(HASH_OF_OBJECT.dropParameterTypes(0, 1))
+                    && !HASHED_BY_VALUE.matcher(owner.descriptorString()).matches()
+                    && (isInterface
+                            || caller.equals(Replacements.PROGRAMS)
+                                    && !owner.descriptorString().startsWith("Ljava/util/"));
+        }
+
+        /// Does without a call for which all is on the stack.
+        private static void returnZero(CodeBuilder to, InvokeInstruction call) {
+            for (var argument : call.typeSymbol().parameterList().reversed()) {
+                if (TypeKind.from(argument).slotSize() == 2) {
+                    to.pop2();
+                } else {
+                    to.pop();
+                }
+            }
+            if (call.opcode() != Opcode.INVOKESTATIC) {
+                to.pop();
+            }
+            switch (TypeKind.from(call.typeSymbol().returnType())) {
+                case VOID -> {}
+                case LONG -> to.lconst_0();
+                case DOUBLE -> to.dconst_0();
+                case FLOAT -> to.fconst_0();
+                default -> to.iconst_0();
+            }
+        }
+
+        /// @param original what is done otherwise
+        private boolean call(
+                CodeBuilder to,
+                CodeElement original,
+                ClassDesc owner,
+                String member,
+                MethodTypeDesc type) {
+            var other = ofMember(owner, member, type);
+            other.ifPresent(it -> {
+                if (it.forPrograms()) {
+                    to.invokestatic(PROGRAMS, "isHere", IS_HERE);
+                    to.ifThenElse(here -> call(here, it, type), there -> there.with(original));
+                } else {
+                    call(to, it, type);
+                }
+            });
+            return other.isPresent();
+        }
+
+        private static void call(CodeBuilder to, Replacement other, MethodTypeDesc type) {
+            to.invokestatic(other.owner(), other.name(), other.type());
+            if (!other.type().returnType().equals(type.returnType())) {
+                to.checkcast(type.returnType());
+            }
+        }
+
+        private Optional<Replacement> ofMember(
+                ClassDesc owner, String member, MethodTypeDesc type) {
+            return owner.isArray()
+                    ? Optional.empty()
+                    : replacements
+                            .of(caller, Replacements.internal(owner), member, type)
+                            .map(this::use);
+        }
+
+        /// What stands in the code as `System::nanoTime` or `Thread::new`.
+        private boolean replaceHandles(CodeBuilder to, InvokeDynamicInstruction made) {
+            var given = made.bootstrapArgs();
+            var replaced = given.stream().map(this::replaceHandle).toArray(ConstantDesc[]::new);
+            if (given.equals(List.of(replaced))) {
+                return false;
+            }
+            to.invokedynamic(
+                    DynamicCallSiteDesc.of(
+                            made.bootstrapMethod(),
+                            made.name().stringValue(),
+                            made.typeSymbol(),
+                            replaced));
+            return true;
+        }
+
+        private Optional<Replacement> ofHandle(DirectMethodHandleDesc handle) {
+            var type = MethodTypeDesc.ofDescriptor(handle.lookupDescriptor());
+            boolean hasReceiver = !type.equals(handle.invocationType());
+            return hasReceiver
+                            && mayInheritHashCode(
+                                    handle.owner(),
+                                    handle.methodName(),
+                                    type,
+                                    handle.isOwnerInterface())
+                    ? ofMember(ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT)
+                    : ofMember(handle.owner(), handle.methodName(), handle.invocationType());
+        }
+
+        private ConstantDesc replaceHandle(ConstantDesc argument) {
+            if (!(argument instanceof DirectMethodHandleDesc handle)) {
+                return argument;
+            }
+            return switch (handle.kind()) {
+                case CONSTRUCTOR ->
+                        ofClass(handle.owner())
+                                .<ConstantDesc>map(it ->
+                                        MethodHandleDesc.ofConstructor(
+                                                it, handle.invocationType().parameterArray()))
+                                .orElse(handle);
+                case STATIC, INTERFACE_STATIC, VIRTUAL, INTERFACE_VIRTUAL ->
+                        ofHandle(handle)
+                                .<ConstantDesc>map(it ->
+                                        MethodHandleDesc.ofMethod(
+                                                DirectMethodHandleDesc.Kind.STATIC,
+                                                it.owner(),
+                                                it.name(),
+                                                it.type()))
+                                .orElse(handle);
+                default -> handle;
+            };
+        }
+    }
+}

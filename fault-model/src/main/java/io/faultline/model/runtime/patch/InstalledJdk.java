@@ -1,0 +1,129 @@
+package io.faultline.model.runtime.patch;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.net.URI;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The classes of the JDK that runs this, as it was installed.
+final class InstalledJdk {
+
+    static final String BASE = "java.base";
+
+    /// The modules whose classes are patched to run in virtual time.
+    static final List<String> SIMULATED =
+            List.of(
+                    BASE,
+                    "java.logging",
+                    "java.management",
+                    "java.management.rmi",
+                    "java.naming",
+                    "java.net.http",
+                    "java.prefs",
+                    "java.rmi",
+                    "java.security.jgss",
+                    "java.security.sasl",
+                    "java.sql",
+                    "java.sql.rowset",
+                    "java.xml",
+                    "jdk.httpserver",
+                    "jdk.management",
+                    "jdk.naming.dns",
+                    "jdk.naming.rmi",
+                    "jdk.security.auth",
+                    "jdk.security.jgss",
+                    "jdk.zipfs");
+
+    private final Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
+    private final Map<String, List<ClassModel>> parsed = new HashMap<>();
+    private final Map<String, ClassModel> base = new HashMap<>();
+    private final Map<String, ClassModel> simulated = new HashMap<>();
+
+    /// Which one it is, for people.
+    static String name() {
+        return "JDK " + Runtime.version();
+    }
+
+    boolean hasModule(String module) {
+        return Files.exists(modules.resolve(module));
+    }
+
+    /// All classes of a module.
+    List<ClassModel> classes(String module) {
+        return parsed.computeIfAbsent(module, this::parse);
+    }
+
+    private List<ClassModel> parse(String module) {
+        try (var files = Files.walk(modules.resolve(module))) {
+            return files.filter(file -> file.toString().endsWith(".class"))
+                    .filter(file -> !file.endsWith("module-info.class"))
+                    .sorted()
+                    .map(InstalledJdk::parse)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ClassModel parse(Path file) {
+        try {
+            return ClassFile.of().parse(Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Returns the simulated modules that this JDK has: a custom runtime image can lack some.
+    List<String> simulatedModules() {
+        return SIMULATED.stream().filter(this::hasModule).toList();
+    }
+
+    /// Returns the classes of those modules by internal name.
+    Map<String, ClassModel> simulatedClasses() {
+        if (simulated.isEmpty()) {
+            for (var module : simulatedModules()) {
+                classes(module)
+                        .forEach(type -> simulated.put(type.thisClass().asInternalName(), type));
+            }
+        }
+        return simulated;
+    }
+
+    /// Returns the internal name of the class that declares a field. javac names the class through
+    /// which the source reaches it, which may be a subclass.
+    String declaringClass(FieldRefEntry field) {
+        var type = simulatedClasses().get(field.owner().asInternalName());
+        while (type != null && !declares(type, field.name().stringValue())) {
+            type = type.superclass().map(it -> simulated.get(it.asInternalName())).orElse(null);
+        }
+        return (type == null ? field.owner() : type.thisClass()).asInternalName();
+    }
+
+    /// Whether a simulated module has a field, given as `package.Class.field`.
+    boolean hasField(String name) {
+        int dot = name.lastIndexOf('.');
+        var type = simulatedClasses().get(name.substring(0, dot).replace('.', '/'));
+        return type != null && declares(type, name.substring(dot + 1));
+    }
+
+    private static boolean declares(ClassModel type, String field) {
+        return type.fields().stream().anyMatch(it -> it.fieldName().equalsString(field));
+    }
+
+    /// A class of `java.base`, if it has one of that internal name.
+    Optional<ClassModel> find(String name) {
+        if (base.isEmpty()) {
+            classes(BASE).forEach(type -> base.put(type.thisClass().asInternalName(), type));
+        }
+        return Optional.ofNullable(base.get(name));
+    }
+}

@@ -1,0 +1,222 @@
+package io.faultline.model.runtime.patch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.faultline.model.runtime.patch.Replacements.Replacement;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.TypeKind;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/// What a JVM needs to run programs in virtual time: changed classes of its own JDK, and options.
+public final class PatchedJdk {
+
+    private static final List<String> OPTIONS =
+            List.of(
+                    "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
+                    // The JVM would warn once, and so in the first run alone.
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--enable-preview",
+                    // Finalizers would run on a thread of the JVM, at any time.
+                    "--finalization=disabled",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    "-Dfaultline.programs=true",
+                    "-Djava.net.preferIPv4Stack=true",
+                    "-Djdk.trackAllThreads=false",
+                    "-Duser.language=en",
+                    "-Duser.country=US",
+                    "-Duser.timezone=UTC",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    // What is thrown often stays what it was, and what is reachable softly stays.
+                    "-XX:-OmitStackTraceInFastThrow",
+                    "-XX:SoftRefLRUPolicyMSPerMB=2000000000",
+                    "-XX:-BytecodeVerificationRemote");
+
+    private PatchedJdk() {}
+
+    /// What the classes depend on: the JDK, and those of Faultline that make them.
+    public static String key() throws IOException {
+        var digest = new CRC32C();
+        var home = Path.of(System.getProperty("java.home"));
+        digest.update(Files.readAllBytes(home.resolve("release")));
+        digest.update(Long.toString(Files.size(home.resolve("lib/modules"))).getBytes(UTF_8));
+        AddedClasses.classes().values().forEach(digest::update);
+        for (var type :
+                List.of(
+                        PatchedJdk.class,
+                        InitialiserHooks.class,
+                        InstalledJdk.class,
+                        PerProcessStatics.class,
+                        Reinitialiser.class,
+                        InitialiserStatements.class,
+                        NativeMethods.class,
+                        AccessWidener.class,
+                        CallRedirector.class,
+                        Replacements.class)) {
+            for (var member : type.getNestMembers()) {
+                var file = "/" + member.getName().replace('.', '/') + ".class";
+                try (var in = type.getResourceAsStream(file)) {
+                    digest.update(in.readAllBytes());
+                }
+            }
+        }
+        FieldList.lines(PerProcessStatics.LIST).forEach(it -> digest.update(it.getBytes(UTF_8)));
+        return Runtime.version().feature() + "-" + Long.toHexString(digest.getValue());
+    }
+
+    /// Makes the classes anew out of the JDK that runs this.
+    ///
+    /// @param folder which is empty
+    /// @throws IllegalStateException if this JDK lacks something that is to be replaced
+    public static void make(Path folder) {
+        var jdk = new InstalledJdk();
+        var added = AddedClasses.classes();
+        var opening = new AccessWidener(jdk, added);
+        var replacements = new Replacements(added, jdk::declaringClass);
+        var natives = new NativeMethods();
+        var redirect = new CallRedirector(replacements, natives, false, (_, _) -> false);
+        var modules = jdk.simulatedModules();
+        modules.forEach(module -> jdk.classes(module).forEach(natives::add));
+        for (var module : modules) {
+            var changed = new TreeMap<String, byte[]>();
+            for (var original : jdk.classes(module)) {
+                var name = original.thisClass().asInternalName();
+                boolean isOpened = opening.classes().contains(name);
+                var opened = isOpened ? opening.open(original) : original;
+                var type = Reinitialiser.addTo(opened, replacements.statics());
+                var other = redirect.apply(type, name.replace('/', '.'));
+                var more = replacements.addedTo(name);
+                if (other.isPresent() || !type.equals(original) || !more.isEmpty()) {
+                    var bytes = other.orElseGet(() -> copy(type));
+                    changed.put(name, more.isEmpty() ? bytes : with(bytes, more));
+                }
+            }
+            if (module.equals(InstalledJdk.BASE)) {
+                changed.putAll(added);
+            }
+            write(jar(folder, module), changed);
+        }
+        check(jdk, opening, replacements, redirect);
+    }
+
+    /// A class with some methods, which take the place of those that it has.
+    private static byte[] with(byte[] type, List<Replacement> methods) {
+        ClassTransform dropping =
+                ClassTransform.dropping(element ->
+                        element instanceof MethodModel had
+                                && methods.stream().anyMatch(method -> isSame(method, had)));
+        return ClassFile.of()
+                .transformClass(
+                        ClassFile.of().parse(type),
+                        dropping.andThen(
+                                ClassTransform.endHandler(
+                                        to -> methods.forEach(method -> add(to, method)))));
+    }
+
+    private static boolean isSame(Replacement method, MethodModel had) {
+        return had.methodName().equalsString(method.name())
+                && had.methodTypeSymbol().equals(method.type().dropParameterTypes(0, 1));
+    }
+
+    private static void add(ClassBuilder to, Replacement method) {
+        to.withMethodBody(
+                method.name(),
+                method.type().dropParameterTypes(0, 1),
+                ClassFile.ACC_PUBLIC,
+                code -> {
+                    code.aload(0);
+                    code.invokestatic(method.owner(), method.name(), method.type());
+                    code.return_(TypeKind.from(method.type().returnType()));
+                });
+    }
+
+    private static byte[] copy(ClassModel type) {
+        return ClassFile.of().transformClass(type, ClassBuilder::with);
+    }
+
+    /// The options for a JVM that finds the classes in a folder.
+    public static List<String> optionsFor(Path folder) {
+        var patched =
+                InstalledJdk.SIMULATED.stream()
+                        .filter(module -> Files.exists(jar(folder, module)))
+                        .toList();
+        return Stream.of(
+                        patched.stream()
+                                .map(module ->
+                                        "--patch-module=" + module + "=" + jar(folder, module)),
+                        patched.stream()
+                                .map(module ->
+                                        module.equals(InstalledJdk.BASE) ? "ALL-UNNAMED" : module)
+                                .map("--add-exports=java.base/io.faultline.jdk="::concat),
+                        OPTIONS.stream())
+                .flatMap(it -> it)
+                .toList();
+    }
+
+    private static void check(
+            InstalledJdk jdk,
+            AccessWidener opening,
+            Replacements replacements,
+            CallRedirector redirect) {
+        var unused =
+                replacements
+                        .all()
+                        .filter(it -> !redirect.used().contains(it))
+                        .filter(it -> !it.in().equals(Replacements.PROGRAMS))
+                        .map(Replacement::what)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        replacements.ownFields().stream().filter(it -> !jdk.hasField(it)).forEach(unused::add);
+        if (!jdk.simulatedModules().equals(InstalledJdk.SIMULATED)) {
+            unused.removeIf(what -> !isInPresentPackage(jdk, what));
+        }
+        unused.addAll(opening.missing());
+        if (!unused.isEmpty()) {
+            throw new IllegalStateException(
+                    "programs cannot run in virtual time on %s, which has no %s; use JDK 25.0.3"
+                            .formatted(InstalledJdk.name(), String.join(", ", unused)));
+        }
+    }
+
+    /// Whether this runtime image has the package in which something is replaced.
+    ///
+    /// @param what ends with the name of a member, class or package
+    private static boolean isInPresentPackage(InstalledJdk jdk, String what) {
+        var place = what.substring(what.lastIndexOf(' ') + 1).replace('.', '/');
+        var prefix = place.split("/(?=[A-Z])", 2)[0];
+        return jdk.simulatedClasses().keySet().stream().anyMatch(it -> it.startsWith(prefix));
+    }
+
+    /// Where the changed classes of a module are: the JVM opens one jar faster than many files.
+    private static Path jar(Path folder, String module) {
+        return folder.resolve(module + ".jar");
+    }
+
+    private static void write(Path file, Map<String, byte[]> classes) {
+        try (var jar = new ZipOutputStream(Files.newOutputStream(file))) {
+            jar.setLevel(Deflater.NO_COMPRESSION);
+            for (var type : classes.entrySet()) {
+                jar.putNextEntry(new ZipEntry(type.getKey() + ".class"));
+                jar.write(type.getValue());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Redirects accesses to the JDK's static fields of which each process has a copy.
+///
+/// There are two kinds. A field in [#LIST] gets its first value from the JDK's static initialiser,
+/// which the process [runs again][Reinitialiser]. A field annotated with `@OwnField` gets it from
+/// the annotated method.
+final class PerProcessStatics {
+
+    static final String LIST = "per-process-statics.txt";
+
+    static final ClassDesc STORE = ClassDesc.of("io.faultline.jdk.ProcessStatics");
+
+    private static final ClassDesc OWN = ClassDesc.of("io.faultline.jdk.Own");
+    private static final MethodTypeDesc GET =
+            MethodTypeDesc.of(
+                    ConstantDescs.CD_Object, ConstantDescs.CD_Object, ConstantDescs.CD_int);
+    private static final MethodTypeDesc PUT = GET.changeReturnType(ConstantDescs.CD_boolean);
+
+    /// Where a process keeps a field.
+    ///
+    /// @param owner the internal name of the declaring class
+    private record Slot(String owner, ClassDesc store, int index) {}
+
+    private final Map<String, Slot> slots = new HashMap<>();
+    private final Set<String> simpleNames = new HashSet<>();
+    private final Map<String, Set<String>> listed = new HashMap<>();
+    private final Map<String, Integer> classSlots = new HashMap<>();
+    private final Function<FieldRefEntry, String> declaringClass;
+
+    /// @param annotated the fields that have `@OwnField`, sorted
+    /// @param declaringClass resolves a reference, which may name a subclass
+    PerProcessStatics(List<String> annotated, Function<FieldRefEntry, String> declaringClass) {
+        this.declaringClass = declaringClass;
+        for (int i = 0; i < annotated.size(); i++) {
+            add(annotated.get(i), OWN, i);
+        }
+        int next = 0;
+        for (var field : FieldList.read(LIST)) {
+            var owner = add(field, STORE, next++);
+            listed.computeIfAbsent(owner, _ -> new HashSet<>()).add(simpleName(field));
+            if (!classSlots.containsKey(owner)) {
+                classSlots.put(owner, next++);
+            }
+        }
+    }
+
+    private String add(String field, ClassDesc store, int index) {
+        var owner = field.substring(0, field.lastIndexOf('.')).replace('.', '/');
+        slots.put(owner + "." + simpleName(field), new Slot(owner, store, index));
+        simpleNames.add(simpleName(field));
+        return owner;
+    }
+
+    private static String simpleName(String field) {
+        return field.substring(field.lastIndexOf('.') + 1);
+    }
+
+    /// Returns the names that [#LIST] has for a class.
+    Set<String> listed(String type) {
+        return listed.getOrDefault(type, Set.of());
+    }
+
+    /// Returns the slot in which a process records that it has initialised a listed class.
+    int slotOf(String type) {
+        return classSlots.get(type);
+    }
+
+    boolean contains(FieldRefEntry field) {
+        return slot(field) != null;
+    }
+
+    private Slot slot(FieldRefEntry field) {
+        var name = field.name().stringValue();
+        return simpleNames.contains(name)
+                ? slots.get(declaringClass.apply(field) + "." + name)
+                : null;
+    }
+
+    /// Emits an access to the calling process's copy, or to the field itself outside a process.
+    ///
+    /// @param access to a field that this [contains][#contains]
+    void redirect(CodeBuilder to, FieldInstruction access) {
+        var slot = slot(access.field());
+        var type = access.typeSymbol();
+        if (slot.store.equals(STORE)) {
+            to.invokestatic(
+                    ClassDesc.ofInternalName(slot.owner),
+                    Reinitialiser.METHOD,
+                    ConstantDescs.MTD_void);
+        }
+        if (access.opcode() == Opcode.GETSTATIC) {
+            to.with(access);
+            box(to, type);
+            to.loadConstant(slot.index);
+            to.invokestatic(slot.store, "get", GET);
+            unbox(to, type);
+            return;
+        }
+        if (TypeKind.from(type).slotSize() == 2) {
+            to.dup2();
+        } else {
+            to.dup();
+        }
+        box(to, type);
+        to.loadConstant(slot.index);
+        to.invokestatic(slot.store, "put", PUT);
+        to.ifThenElse(inside -> discard(inside, type), outside -> outside.with(access));
+    }
+
+    /// Pops a value of a type.
+    static void discard(CodeBuilder to, ClassDesc type) {
+        if (TypeKind.from(type).slotSize() == 2) {
+            to.pop2();
+        } else {
+            to.pop();
+        }
+    }
+
+    private static void box(CodeBuilder to, ClassDesc type) {
+        if (type.isPrimitive()) {
+            to.invokestatic(wrapper(type), "valueOf", MethodTypeDesc.of(wrapper(type), type));
+        }
+    }
+
+    /// A primitive field that was never written is null in its slot, and reads as zero.
+    private static void unbox(CodeBuilder to, ClassDesc type) {
+        if (!type.isPrimitive()) {
+            to.checkcast(type);
+            return;
+        }
+        to.dup();
+        to.ifThenElse(
+                Opcode.IFNONNULL,
+                written ->
+                        written.checkcast(wrapper(type))
+                                .invokevirtual(
+                                        wrapper(type),
+                                        type.displayName() + "Value",
+                                        MethodTypeDesc.of(type)),
+                unset -> unset.pop().iconst_0().conversion(TypeKind.INT, TypeKind.from(type)));
+    }
+
+    private static ClassDesc wrapper(ClassDesc primitive) {
+        var type = MethodType.methodType(Class.forPrimitiveName(primitive.displayName()));
+        return ClassDesc.of(type.wrap().returnType().getName());
+    }
+}

@@ -1,0 +1,124 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Adds a method to a JDK class that initialises its [per-process fields][PerProcessStatics], once
+/// in each process.
+///
+/// The method is a copy of the static initialiser, reduced to the statements that use those fields.
+/// The other statements, which register native methods or shared secrets, run once per JVM.
+final class Reinitialiser {
+
+    static final String METHOD = "faultline$initialise";
+
+    private static final MethodTypeDesc BEGIN =
+            MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_int);
+    private static final MethodTypeDesc END = BEGIN.changeReturnType(ConstantDescs.CD_void);
+    private static final MethodTypeDesc FAIL =
+            MethodTypeDesc.of(
+                    ConstantDescs.CD_Throwable, ConstantDescs.CD_Throwable, ConstantDescs.CD_int);
+
+    private final ClassModel type;
+    private final Set<String> fields;
+
+    private Reinitialiser(ClassModel type, Set<String> fields) {
+        this.type = type;
+        this.fields = fields;
+    }
+
+    /// Returns the class with the method, or unchanged if it has no listed field.
+    static ClassModel addTo(ClassModel type, PerProcessStatics statics) {
+        var name = type.thisClass().asInternalName();
+        if (statics.listed(name).isEmpty()) {
+            return type;
+        }
+        var reinitialiser = new Reinitialiser(type, statics.listed(name));
+        var adding =
+                ClassTransform.endHandler(to ->
+                        to.withMethodBody(
+                                METHOD,
+                                ConstantDescs.MTD_void,
+                                reinitialiser.flags(),
+                                code -> reinitialiser.emit(code, statics.slotOf(name))));
+        // With stack maps, from which the next transformation learns the branch targets.
+        return ClassFile.of().parse(ClassFile.of().transformClass(type, adding));
+    }
+
+    /// Code that can reach one of the fields must be able to call the method.
+    private int flags() {
+        boolean isPrivate =
+                type.fields().stream()
+                        .filter(field -> fields.contains(field.fieldName().stringValue()))
+                        .allMatch(field -> field.flags().has(AccessFlag.PRIVATE));
+        return ClassFile.ACC_STATIC
+                | ClassFile.ACC_SYNTHETIC
+                | (isPrivate ? ClassFile.ACC_PRIVATE : ClassFile.ACC_PUBLIC);
+    }
+
+    private void emit(CodeBuilder to, int slot) {
+        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "begin", BEGIN);
+        to.ifThen(Opcode.IFEQ, CodeBuilder::return_);
+        var start = to.newBoundLabel();
+        to.nop(); // An exception handler must cover at least one instruction.
+        for (var element : statements()) {
+            if (element instanceof FieldInstruction write
+                    && write.opcode() == Opcode.PUTSTATIC
+                    && !isListed(write)) {
+                PerProcessStatics.discard(to, write.typeSymbol());
+            } else if (!(element instanceof ReturnInstruction)) {
+                to.with(element);
+            }
+        }
+        var end = to.newBoundLabel();
+        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "end", END).return_();
+        to.exceptionCatchAll(start, end, to.newBoundLabel());
+        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "fail", FAIL).athrow();
+    }
+
+    /// Listing `<clinit>` as a field keeps every statement.
+    private List<CodeElement> statements() {
+        boolean isWhole = fields.contains(ConstantDescs.CLASS_INIT_NAME);
+        return type.methods().stream()
+                .filter(InitialiserHooks::is)
+                .flatMap(method -> method.code().stream())
+                .flatMap(code ->
+                        new InitialiserStatements(code)
+                                        .containing(it -> isWhole || usesField(it, new HashSet<>()))
+                                        .stream())
+                .toList();
+    }
+
+    /// Whether an instruction uses a listed field, directly or through a method of this class.
+    private boolean usesField(CodeElement element, Set<MethodModel> visited) {
+        if (element instanceof InvokeInstruction call
+                && call.opcode() == Opcode.INVOKESTATIC
+                && call.owner().equals(type.thisClass())) {
+            return type.methods().stream()
+                    .filter(it -> it.methodName().equals(call.name()))
+                    .filter(it -> it.methodType().equals(call.type()) && visited.add(it))
+                    .flatMap(it -> it.code().stream())
+                    .anyMatch(code -> code.elementStream().anyMatch(it -> usesField(it, visited)));
+        }
+        return element instanceof FieldInstruction access && isListed(access);
+    }
+
+    private boolean isListed(FieldInstruction access) {
+        return access.owner().equals(type.thisClass())
+                && fields.contains(access.name().stringValue());
+    }
+}

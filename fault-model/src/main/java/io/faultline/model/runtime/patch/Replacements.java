@@ -1,0 +1,301 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.Annotation;
+import java.lang.classfile.AnnotationElement;
+import java.lang.classfile.AnnotationValue;
+import java.lang.classfile.Attribute;
+import java.lang.classfile.AttributeMapper;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.RuntimeInvisibleAnnotationsAttribute;
+import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What is called or made in the place of what, as the classes that are [added][AddedClasses] say
+/// by `@InPlaceOf`.
+public final class Replacements {
+
+    /// Where the caller is a class of a program.
+    public static final String PROGRAMS = "programs";
+
+    private static final String IN_PLACE_OF = "Lio/faultline/jdk/InPlaceOf;";
+    private static final String ADDED_TO = "Lio/faultline/jdk/AddedTo;";
+    private static final String OWN_FIELD = "Lio/faultline/jdk/OwnField;";
+    private static final String OWN_FIELDS = "io/faultline/jdk/OwnFields";
+
+    /// Of `Math`, what other processors compute a little differently. `StrictMath` does not.
+    private static final Pattern INEXACT =
+            Pattern.compile("a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log10|log1p|pow");
+
+    private final Map<String, List<Replacement>> members = new HashMap<>();
+    private final Map<String, List<Replacement>> classes = new HashMap<>();
+
+    /// Methods that classes of the JDK get, by the name of the class.
+    private final Map<String, List<Replacement>> additions = new HashMap<>();
+
+    /// Static fields of which each program has its own, by their full names.
+    private final List<String> ownFields;
+
+    private final PerProcessStatics statics;
+
+    /// One of them.
+    ///
+    /// @param what it replaces, for people
+    /// @param in the beginning of the names of the classes where it does so; empty for all
+    /// @param except where it does not do so all the same
+    /// @param forPrograms whether only threads of programs are to call it
+    record Replacement(
+            String what,
+            String in,
+            List<String> except,
+            boolean forPrograms,
+            ClassDesc owner,
+            String name,
+            MethodTypeDesc type) {
+
+        private boolean concerns(String caller) {
+            return (in.isEmpty() || isIn(caller, in))
+                    && except.stream().noneMatch(place -> isIn(caller, place));
+        }
+
+        private static boolean isIn(String caller, String place) {
+            return caller.equals(place)
+                    || caller.startsWith(place)
+                            && (place.endsWith(".") || caller.charAt(place.length()) == '$');
+        }
+    }
+
+    private record Place(
+            String type, String member, String in, List<String> except, boolean forPrograms) {}
+
+    /// For the classes of programs.
+    public Replacements(Map<String, byte[]> added) {
+        this(added, field -> field.owner().asInternalName());
+    }
+
+    /// @param declaringClass resolves a reference to a field, which may name a subclass
+    Replacements(Map<String, byte[]> added, Function<FieldRefEntry, String> declaringClass) {
+        ownFields =
+                ClassFile.of().parse(added.get(OWN_FIELDS)).methods().stream()
+                        .flatMap(method ->
+                                annotations(
+                                        method,
+                                        Attributes.runtimeVisibleAnnotations(),
+                                        RuntimeVisibleAnnotationsAttribute::annotations,
+                                        OWN_FIELD))
+                        .map(it -> text(it.elements().getFirst().value()))
+                        .sorted()
+                        .toList();
+        statics = new PerProcessStatics(ownFields, declaringClass);
+        for (var bytes : added.values()) {
+            var type = ClassFile.of().parse(bytes);
+            places(type).forEach(place -> add(type, place));
+            for (var method : type.methods()) {
+                places(method).forEach(place -> add(type, method, place));
+                annotations(
+                                method,
+                                Attributes.runtimeInvisibleAnnotations(),
+                                RuntimeInvisibleAnnotationsAttribute::annotations,
+                                ADDED_TO)
+                        .forEach(it -> add(type, method, it));
+            }
+        }
+    }
+
+    private void add(ClassModel type, MethodModel method, Annotation addedTo) {
+        var to = (AnnotationValue.OfClass) addedTo.elements().getFirst().value();
+        additions
+                .computeIfAbsent(internal(to.classSymbol()), _ -> new ArrayList<>())
+                .add(
+                        new Replacement(
+                                "",
+                                "",
+                                List.of(),
+                                false,
+                                type.thisClass().asSymbol(),
+                                method.methodName().stringValue(),
+                                method.methodTypeSymbol()));
+    }
+
+    private void add(ClassModel type, Place place) {
+        classes.computeIfAbsent(place.type, _ -> new ArrayList<>())
+                .add(
+                        new Replacement(
+                                "new " + place.type.replace('/', '.') + where(place),
+                                place.in,
+                                place.except,
+                                place.forPrograms,
+                                type.thisClass().asSymbol(),
+                                "<init>",
+                                null));
+    }
+
+    private void add(ClassModel type, MethodModel method, Place place) {
+        var name = place.member.isEmpty() ? method.methodName().stringValue() : place.member;
+        members.computeIfAbsent(place.type + "." + name, _ -> new ArrayList<>())
+                .add(
+                        new Replacement(
+                                place.type.replace('/', '.') + "." + name + where(place),
+                                place.in,
+                                place.except,
+                                place.forPrograms,
+                                type.thisClass().asSymbol(),
+                                method.methodName().stringValue(),
+                                method.methodTypeSymbol()));
+    }
+
+    private static String where(Place place) {
+        return place.in.isEmpty() ? "" : " in " + place.in;
+    }
+
+    private static Stream<Place> places(AttributedElement element) {
+        return annotations(
+                        element,
+                        Attributes.runtimeInvisibleAnnotations(),
+                        RuntimeInvisibleAnnotationsAttribute::annotations,
+                        IN_PLACE_OF)
+                .map(Replacements::place);
+    }
+
+    /// The annotations of a kind, one by one where it was repeated.
+    private static <A extends Attribute<A>> Stream<Annotation> annotations(
+            AttributedElement element,
+            AttributeMapper<A> where,
+            Function<A, List<Annotation>> all,
+            String kind) {
+        return element.findAttribute(where).stream()
+                .flatMap(it -> all.apply(it).stream())
+                .flatMap(annotation ->
+                        annotation.className().equalsString(kind)
+                                ? Stream.of(annotation)
+                                : repeated(annotation, kind));
+    }
+
+    private static Stream<Annotation> repeated(Annotation container, String kind) {
+        return container.className().equalsString(kind.replace(";", "$All;"))
+                ? ((AnnotationValue.OfArray) container.elements().getFirst().value())
+                        .values().stream()
+                                .map(it -> ((AnnotationValue.OfAnnotation) it).annotation())
+                : Stream.empty();
+    }
+
+    private static Place place(Annotation annotation) {
+        var values = new HashMap<String, AnnotationValue>();
+        for (AnnotationElement element : annotation.elements()) {
+            values.put(element.name().stringValue(), element.value());
+        }
+        var type = (AnnotationValue.OfClass) values.get("value");
+        var except = (AnnotationValue.OfArray) values.get("except");
+        return new Place(
+                type == null
+                        ? text(values.get("type")).replace('.', '/')
+                        : internal(type.classSymbol()),
+                text(values.get("member")),
+                text(values.get("in")),
+                except == null
+                        ? List.of()
+                        : except.values().stream().map(Replacements::text).toList(),
+                values.get("forPrograms") instanceof AnnotationValue.OfBoolean is
+                        && is.booleanValue());
+    }
+
+    private static String text(AnnotationValue value) {
+        return value == null ? "" : ((AnnotationValue.OfString) value).stringValue();
+    }
+
+    static String internal(ClassDesc type) {
+        var descriptor = type.descriptorString();
+        return descriptor.substring(1, descriptor.length() - 1);
+    }
+
+    /// Whether a member could be replaced somewhere: what is asked first, since it is quick.
+    boolean concern(String owner, String member) {
+        return members.containsKey(owner + "." + member);
+    }
+
+    boolean concern(String type) {
+        return classes.containsKey(type);
+    }
+
+    /// What is called instead of a member.
+    ///
+    /// @param caller the full name of the class that calls it, or [#PROGRAMS]
+    /// @param type the type of a static method, of a method with its object as the first parameter,
+    ///   or of one that returns what is in a field
+    Optional<Replacement> of(String caller, String owner, String member, MethodTypeDesc type) {
+        if (owner.equals("java/lang/Math") && INEXACT.matcher(member).matches()) {
+            var strict = ClassDesc.of(StrictMath.class.getName());
+            return caller.equals(PROGRAMS)
+                    ? Optional.of(
+                            new Replacement(
+                                    member, PROGRAMS, List.of(), false, strict, member, type))
+                    : Optional.empty();
+        }
+        return narrowest(
+                members.getOrDefault(owner + "." + member, List.of()).stream()
+                        .filter(it -> isFor(it.type, type)),
+                caller);
+    }
+
+    private static boolean isFor(MethodTypeDesc ours, MethodTypeDesc theirs) {
+        if (ours.parameterCount() != theirs.parameterCount()
+                || !isFor(ours.returnType(), theirs.returnType())) {
+            return false;
+        }
+        for (int i = 0; i < ours.parameterCount(); i++) {
+            if (!isFor(ours.parameterType(i), theirs.parameterType(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isFor(ClassDesc ours, ClassDesc theirs) {
+        return ours.equals(theirs) || ours.equals(ConstantDescs.CD_Object) && !theirs.isPrimitive();
+    }
+
+    /// The class of which an object is made instead of another.
+    Optional<Replacement> ofClass(String caller, String type) {
+        return narrowest(classes.getOrDefault(type, List.of()).stream(), caller);
+    }
+
+    private static Optional<Replacement> narrowest(Stream<Replacement> all, String caller) {
+        return all.filter(it -> it.concerns(caller))
+                .max(Comparator.comparingInt(it -> it.in.length()));
+    }
+
+    /// The methods that a class of the JDK gets.
+    List<Replacement> addedTo(String type) {
+        return additions.getOrDefault(type, List.of());
+    }
+
+    PerProcessStatics statics() {
+        return statics;
+    }
+
+    /// The fields of which each program has its own.
+    List<String> ownFields() {
+        return ownFields;
+    }
+
+    /// All of them.
+    Stream<Replacement> all() {
+        return Stream.concat(members.values().stream(), classes.values().stream())
+                .flatMap(List::stream);
+    }
+}

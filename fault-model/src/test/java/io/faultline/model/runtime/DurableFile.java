@@ -1,0 +1,143 @@
+package io.faultline.model.runtime;
+
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Random;
+
+/// A file that one thread changes at random. It prints the content before each change (`next`),
+/// after each fsync (`synced`), and when it reads the file after a start or an error (`found`).
+final class DurableFile {
+
+    private static final int LARGEST = 10_000;
+
+    private final Path path;
+    private final Random random;
+    private byte[] content;
+    private MappedByteBuffer memory;
+    private boolean hasDurableName;
+
+    DurableFile(String name, Random random) {
+        this.path = Path.of(name);
+        this.random = random;
+    }
+
+    private void print(String what) {
+        System.out.println(what + " " + path + " " + Base64.getEncoder().encodeToString(content));
+    }
+
+    void step() throws IOException {
+        try {
+            if (content == null) {
+                content = path.toFile().createNewFile() ? new byte[0] : Files.readAllBytes(path);
+                print("found");
+            } else if (hasDurableName) {
+                change();
+            } else {
+                syncDirectory();
+            }
+        } catch (IOException e) {
+            content = null;
+            memory = null;
+            throw e;
+        }
+    }
+
+    private void syncDirectory() throws IOException {
+        try (var directory = FileChannel.open(Path.of("."))) {
+            directory.force(true);
+        }
+        hasDurableName = true;
+    }
+
+    /// Announces a write of random bytes, none of which is zero.
+    private byte[] next(int position, int length) {
+        var bytes = new byte[length];
+        Arrays.fill(bytes, (byte) (1 + random.nextInt(255)));
+        content = Arrays.copyOf(content, Math.max(content.length, position + length));
+        System.arraycopy(bytes, 0, content, position, length);
+        print("next");
+        return bytes;
+    }
+
+    private void change() throws IOException {
+        int position = random.nextInt(Math.min(LARGEST, content.length + 100));
+        int length = 1 + random.nextInt(1500);
+        try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+            switch (random.nextInt(12)) {
+                case 0 -> {
+                    file.seek(position);
+                    file.write(next(position, length));
+                }
+                case 1 ->
+                        file.getChannel().write(ByteBuffer.wrap(next(position, length)), position);
+                case 2, 3 -> {
+                    try (var out = new FileOutputStream(path.toFile(), true)) {
+                        out.write(next(content.length, length));
+                    }
+                }
+                case 4 -> {
+                    content = Arrays.copyOf(content, position);
+                    print("next");
+                    file.setLength(position);
+                }
+                case 5, 6, 7 -> storeInMemory(file, length);
+                case 8 -> {
+                    try (var channel = FileChannel.open(path, WRITE, DSYNC)) {
+                        channel.write(ByteBuffer.wrap(next(0, length)));
+                        channel.force(false);
+                    }
+                    print("synced");
+                }
+                case 9 -> replace(length);
+                default -> sync(file);
+            }
+        }
+    }
+
+    private void storeInMemory(RandomAccessFile file, int length) throws IOException {
+        if (memory == null || random.nextInt(4) == 0) {
+            memory = file.getChannel().map(MapMode.READ_WRITE, 0, content.length);
+        }
+        int mapped = Math.min(memory.capacity(), content.length);
+        if (mapped > 0) {
+            int position = random.nextInt(mapped);
+            memory.put(position, next(position, Math.min(length, mapped - position)));
+        }
+    }
+
+    private void sync(RandomAccessFile file) throws IOException {
+        if (memory != null && memory.capacity() >= Math.max(1, content.length)) {
+            RandomFileCalls.force(memory);
+        } else {
+            file.getFD().sync();
+        }
+        print("synced");
+    }
+
+    private void replace(int length) throws IOException {
+        var fresh = Path.of(path + ".new");
+        content = new byte[0];
+        memory = null;
+        try (var out = new FileOutputStream(fresh.toFile())) {
+            out.write(next(0, length));
+            out.getFD().sync();
+        }
+        hasDurableName = false;
+        Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectory();
+        print("synced");
+    }
+}

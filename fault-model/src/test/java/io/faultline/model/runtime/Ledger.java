@@ -1,0 +1,97 @@
+package io.faultline.model.runtime;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Writes files in all ways, some of it forced; or says what is in them, if it has done so before.
+class Ledger {
+
+    private static final Path FOLDER = Path.of("ledger");
+    private static final int SECTOR = 512;
+    private static final int MAPPED = 1 << 18;
+
+    public static void main(String[] args) throws Exception {
+        try (var file =
+                        FileChannel.open(
+                                Path.of("lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE);
+                var lock = file.lock()) {
+            if (Files.exists(FOLDER.resolve("channel"))) {
+                System.out.println(found());
+            } else {
+                write();
+                while (lock.isValid()) {
+                    Thread.sleep(1000);
+                }
+            }
+        }
+    }
+
+    private static Map<String, String> found() throws IOException {
+        var found = new TreeMap<String, String>();
+        try (var files = Files.list(FOLDER)) {
+            for (var file : files.toList()) {
+                found.put(file.getFileName().toString(), shortened(Files.readString(file)));
+            }
+        }
+        return found;
+    }
+
+    /// Each character once for as many as there are of it in a row.
+    private static String shortened(String text) {
+        return text.replaceAll("(.)\\1*", "$1").replace('\0', '.');
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static void write() throws IOException {
+        Files.createDirectory(FOLDER);
+        Files.writeString(FOLDER.resolve("old"), "old");
+        Files.writeString(FOLDER.resolve("emptied"), "full");
+        try (var file = new RandomAccessFile("ledger/synchronous", "rwd")) {
+            file.write(bytes("abc"));
+        }
+        try (var file = new FileOutputStream("ledger/stream")) {
+            file.write(bytes("forced"));
+            file.getFD().sync();
+            file.write(bytes("+"));
+        }
+        try (var file =
+                FileChannel.open(
+                        FOLDER.resolve("mapped"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE)) {
+            var memory = file.map(MapMode.READ_WRITE, 0, MAPPED);
+            memory.put(0, (byte) 'm');
+            memory.force();
+            memory.put(MAPPED / 2, (byte) 'n'); // Where the file has no data yet.
+        }
+        try (var file =
+                FileChannel.open(
+                        FOLDER.resolve("channel"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(bytes("forced")));
+            file.force(false);
+            file.write(ByteBuffer.wrap(bytes("1")));
+            file.write(ByteBuffer.wrap(bytes("2")));
+            file.write(ByteBuffer.wrap(bytes("3".repeat(SECTOR) + "4".repeat(SECTOR))));
+        }
+        Files.move(FOLDER.resolve("old"), FOLDER.resolve("new"));
+        Files.writeString(FOLDER.resolve("emptied"), "");
+    }
+}

@@ -1,0 +1,106 @@
+package io.faultline.model.runtime.contract;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What the JDK promises to programs. Each of the methods is a small program, which prints the same
+/// on a machine and in virtual time.
+public final class Contracts {
+
+    private static final List<Class<?>> ALL =
+            List.of(
+                    ClockContracts.class,
+                    FileContracts.class,
+                    FutureContracts.class,
+                    LinkContracts.class,
+                    LockContracts.class,
+                    ManagementContracts.class,
+                    NetworkContracts.class,
+                    PoolContracts.class,
+                    ProcessContracts.class,
+                    QueueContracts.class,
+                    ReferenceContracts.class,
+                    ReflectionContracts.class,
+                    ThreadContracts.class);
+
+    private static final long TENTH = 100_000_000;
+
+    private Contracts() {}
+
+    /// The names of all.
+    static Stream<String> names() {
+        return ALL.stream().flatMap(Contracts::methods).map(Contracts::name);
+    }
+
+    private static Stream<Method> methods(Class<?> type) {
+        return Arrays.stream(type.getDeclaredMethods())
+                .filter(method -> Modifier.isStatic(method.getModifiers()))
+                .filter(method -> !Modifier.isPrivate(method.getModifiers()))
+                .filter(method -> method.getParameterCount() == 0 && !method.isSynthetic())
+                .sorted(Comparator.comparing(Method::getName));
+    }
+
+    private static String name(Method method) {
+        return method.getDeclaringClass().getSimpleName().replace("Contracts", "")
+                + "."
+                + method.getName();
+    }
+
+    /// Runs one of them.
+    public static void main(String[] arguments) throws Exception {
+        var method =
+                ALL.stream()
+                        .flatMap(Contracts::methods)
+                        .filter(it -> name(it).equals(arguments[0]))
+                        .findFirst()
+                        .orElseThrow();
+        method.setAccessible(true);
+        try {
+            method.invoke(null);
+        } catch (InvocationTargetException e) {
+            System.out.println("threw " + e.getCause());
+        }
+    }
+
+    static void say(Object what) {
+        System.out.println(what);
+    }
+
+    /// What may throw anything.
+    interface Body {
+        void run() throws Exception;
+    }
+
+    /// Says what is thrown, too.
+    static void attempt(Body body) {
+        try {
+            body.run();
+        } catch (Exception | Error e) {
+            say("threw " + e);
+        }
+    }
+
+    /// Starts a thread.
+    static Thread start(Body body) {
+        var thread = new Thread(() -> attempt(body));
+        thread.start();
+        return thread;
+    }
+
+    /// How long something took, in tenths of a second: a machine is not more precise when it is
+    /// busy.
+    static String timed(Body body) throws Exception {
+        long begin = System.nanoTime();
+        body.run();
+        return tenths(System.nanoTime() - begin);
+    }
+
+    static String tenths(long nanos) {
+        return Math.round((double) nanos / TENTH) / 10.0 + " s";
+    }
+}

@@ -1,0 +1,282 @@
+package io.faultline.model.runtime.contract;
+
+import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.tenths;
+import static io.faultline.model.runtime.contract.Contracts.timed;
+
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RecursiveTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+class PoolContracts {
+
+    static void aPoolThatIsFullRefuses() throws Exception {
+        var pool = new ThreadPoolExecutor(1, 2, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1));
+        int refused = 0;
+        for (int i = 0; i < 5; i++) {
+            try {
+                pool.execute(() -> attempt(() -> Thread.sleep(100)));
+            } catch (RejectedExecutionException e) {
+                refused++;
+            }
+        }
+        say(refused + " " + pool.getPoolSize() + " " + pool.getQueue().size());
+        pool.shutdown();
+        say(pool.awaitTermination(5, TimeUnit.SECONDS) + " " + pool.getCompletedTaskCount());
+    }
+
+    static void whoeverIsRefusedMayRunItself() throws Exception {
+        var pool =
+                new ThreadPoolExecutor(
+                        1,
+                        1,
+                        0,
+                        TimeUnit.SECONDS,
+                        new ArrayBlockingQueue<>(1),
+                        new ThreadPoolExecutor.CallerRunsPolicy());
+        for (int i = 1; i <= 3; i++) {
+            int tenths = i;
+            pool.execute(() -> {
+                attempt(() -> Thread.sleep(100 * tenths));
+                say(tenths + " " + Thread.currentThread().getName());
+            });
+        }
+        pool.shutdown();
+        pool.awaitTermination(5, TimeUnit.SECONDS);
+    }
+
+    static void shutdownNowInterruptsAndReturnsTheRest() throws Exception {
+        var pool = Executors.newFixedThreadPool(1);
+        pool.submit(() -> {
+            try {
+                Thread.sleep(10_000);
+            } catch (InterruptedException e) {
+                attempt(() -> Thread.sleep(50));
+                say("interrupted");
+            }
+        });
+        pool.submit(() -> say("never"));
+        Thread.sleep(50);
+        say(pool.shutdownNow().size());
+        say(pool.awaitTermination(5, TimeUnit.SECONDS));
+        try {
+            pool.submit(() -> {});
+        } catch (RejectedExecutionException e) {
+            say("refused");
+        }
+    }
+
+    static void closeWaitsForAllTasks() throws Exception {
+        var done = new AtomicInteger();
+        say(
+                timed(() -> {
+                    try (var pool = Executors.newFixedThreadPool(2)) {
+                        for (int i = 0; i < 4; i++) {
+                            pool.submit(() -> {
+                                Thread.sleep(100);
+                                return done.incrementAndGet();
+                            });
+                        }
+                    }
+                }));
+        say(done);
+    }
+
+    static void invokeAllAndAny() throws Exception {
+        var pool = Executors.newCachedThreadPool();
+        Callable<String> quick =
+                () -> {
+                    Thread.sleep(100);
+                    return "quick";
+                };
+        Callable<String> slow =
+                () -> {
+                    Thread.sleep(10_000);
+                    return "slow";
+                };
+        say(timed(() -> say(pool.invokeAny(List.of(slow, quick)))));
+        say(
+                timed(() ->
+                        say(
+                                pool
+                                        .invokeAll(List.of(quick, slow), 300, TimeUnit.MILLISECONDS)
+                                        .stream()
+                                        .map(Future::state)
+                                        .toList())));
+        pool.shutdownNow();
+    }
+
+    static void aFutureTellsWhatBecameOfATask() throws Exception {
+        var pool = Executors.newFixedThreadPool(1);
+        var failed =
+                pool.submit(() -> {
+                    throw new IllegalStateException("oops");
+                });
+        try {
+            failed.get();
+        } catch (ExecutionException e) {
+            say(e.getCause());
+        }
+        var slow =
+                pool.submit(() -> {
+                    Thread.sleep(10_000);
+                    return null;
+                });
+        attempt(() -> slow.get(100, TimeUnit.MILLISECONDS));
+        say(slow.cancel(true) + " " + slow.isCancelled() + " " + slow.isDone());
+        try {
+            slow.get();
+        } catch (CancellationException e) {
+            say("cancelled");
+        }
+        say(pool.submit(() -> "next").get());
+        pool.shutdown();
+    }
+
+    static void whatATaskThrowsEndsItsThreadOnly() throws Exception {
+        var made = new AtomicInteger();
+        var pool =
+                new ThreadPoolExecutor(
+                        1,
+                        1,
+                        0,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        task -> {
+                            var thread = new Thread(task, "worker " + made.incrementAndGet());
+                            thread.setUncaughtExceptionHandler(
+                                    (t, e) -> say(t.getName() + " " + e.getMessage()));
+                            return thread;
+                        }) {
+                    @Override
+                    protected void afterExecute(Runnable task, Throwable thrown) {
+                        say("after " + thrown);
+                    }
+                };
+        pool.execute(() -> {
+            throw new IllegalStateException("oops");
+        });
+        Thread.sleep(100);
+        pool.execute(() -> say(Thread.currentThread().getName()));
+        pool.shutdown();
+        pool.awaitTermination(5, TimeUnit.SECONDS);
+    }
+
+    static void scheduledTasksKeepTheirPace() throws Exception {
+        var pool = Executors.newScheduledThreadPool(1);
+        long begin = System.nanoTime();
+        var count = new AtomicInteger();
+        var rate =
+                pool.scheduleAtFixedRate(
+                        () -> {
+                            say("rate " + tenths(System.nanoTime() - begin));
+                            if (count.incrementAndGet() == 2) {
+                                attempt(() -> Thread.sleep(300));
+                            }
+                        },
+                        100,
+                        200,
+                        TimeUnit.MILLISECONDS);
+        Thread.sleep(950);
+        rate.cancel(false);
+        long second = System.nanoTime();
+        pool.scheduleWithFixedDelay(
+                () -> {
+                    say("delay " + tenths(System.nanoTime() - second));
+                    attempt(() -> Thread.sleep(100));
+                },
+                100,
+                200,
+                TimeUnit.MILLISECONDS);
+        Thread.sleep(650);
+        say(pool.shutdownNow().size());
+    }
+
+    static void aPeriodicTaskThatThrowsIsOver() throws Exception {
+        var pool = Executors.newScheduledThreadPool(1);
+        var runs = new AtomicInteger();
+        var task =
+                pool.scheduleAtFixedRate(
+                        () -> {
+                            if (runs.incrementAndGet() == 3) {
+                                throw new IllegalStateException("third");
+                            }
+                        },
+                        0,
+                        20,
+                        TimeUnit.MILLISECONDS);
+        attempt(task::get);
+        Thread.sleep(100);
+        say(runs);
+        pool.shutdown();
+    }
+
+    static void theFirstToBeReadyComesFirst() throws Exception {
+        var pool = Executors.newFixedThreadPool(3);
+        var ready = new ExecutorCompletionService<Integer>(pool);
+        for (int tenths : new int[] {3, 1, 2}) {
+            ready.submit(() -> {
+                Thread.sleep(tenths * 100L);
+                return tenths;
+            });
+        }
+        say(ready.take().get() + " " + ready.take().get() + " " + ready.take().get());
+        pool.shutdown();
+    }
+
+    private static final class Sum extends RecursiveTask<Long> {
+        @java.io.Serial private static final long serialVersionUID = 1;
+        private final int from;
+        private final int to;
+
+        Sum(int from, int to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        protected Long compute() {
+            if (to - from < 100) {
+                return IntStream.range(from, to).asLongStream().sum();
+            }
+            int middle = (from + to) / 2;
+            var left = new Sum(from, middle).fork();
+            return new Sum(middle, to).compute() + left.join();
+        }
+    }
+
+    static void forkAndJoin() throws Exception {
+        say(new ForkJoinPool(3).invoke(new Sum(0, 100_000)));
+        say(ForkJoinPool.commonPool().submit(new Sum(0, 1000)).get());
+        say(new Sum(0, 10_000).invoke());
+    }
+
+    static void parallelStreams() {
+        say(IntStream.range(0, 100_000).parallel().asLongStream().sum());
+        say(IntStream.range(0, 1000).parallel().boxed().filter(i -> i % 100 == 0).toList());
+        say(List.of(3, 1, 2).parallelStream().sorted().toList());
+    }
+
+    static void poolsAndTheirThreadsAreNumbered() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            try (var pool = Executors.newFixedThreadPool(1)) {
+                say(pool.submit(() -> Thread.currentThread().getName()).get());
+            }
+        }
+        say(new ForkJoinPool(1).submit(() -> Thread.currentThread().getName()).get());
+    }
+}

@@ -1,0 +1,197 @@
+package io.faultline.model.runtime.contract;
+
+import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.start;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.util.ServiceLoader;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+
+import javax.management.ObjectName;
+
+class ProcessContracts {
+
+    static void hooksRunBeforeTheEnd() throws Exception {
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> {
+                            attempt(() -> Thread.sleep(100));
+                            say("hook");
+                        }));
+        var removed = new Thread(() -> say("never"));
+        Runtime.getRuntime().addShutdownHook(removed);
+        say(Runtime.getRuntime().removeShutdownHook(removed));
+        start(() -> {
+            try {
+                System.exit(3);
+            } finally {
+                say("never");
+            }
+        });
+        Thread.sleep(10_000);
+        say("never");
+    }
+
+    static void aProgramEndsWithItsLastThread() {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> say("hook")));
+        var daemon =
+                new Thread(() -> {
+                    attempt(() -> Thread.sleep(10_000));
+                    say("never");
+                });
+        daemon.setDaemon(true);
+        daemon.start();
+        start(() -> {
+            Thread.sleep(200);
+            say("last");
+        });
+        say("main ends");
+    }
+
+    static void haltAsksNobody() {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> say("never")));
+        say("halts");
+        Runtime.getRuntime().halt(1);
+        say("never");
+    }
+
+    static void anExceptionOfMainIsPrinted() throws Exception {
+        var printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        var thread =
+                new Thread(
+                        () -> {
+                            throw new IllegalStateException("oops");
+                        },
+                        "first");
+        thread.start();
+        thread.join();
+        say(printed.toString(StandardCharsets.UTF_8).lines().findFirst().orElse(""));
+    }
+
+    static void propertiesBelongToTheProgram() {
+        say(System.getProperty("mine") + " " + System.setProperty("mine", "1"));
+        say(System.getProperty("mine") + " " + Integer.getInteger("mine"));
+        say(
+                System.getProperties().containsKey("java.version")
+                        + " "
+                        + System.clearProperty("mine"));
+        say(System.lineSeparator().length() + " " + System.getProperty("os.name"));
+    }
+
+    static void thePidStaysTheSame() {
+        long pid = ProcessHandle.current().pid();
+        say(pid == ProcessHandle.current().pid() && pid > 0);
+        say(ManagementFactory.getRuntimeMXBean().getPid() == pid);
+    }
+
+    static void outputCanBeRedirected() {
+        var before = System.out;
+        var bytes = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        System.out.print("hidden");
+        System.setOut(before);
+        say("seen " + bytes);
+    }
+
+    static void loggersLog() {
+        var logger = Logger.getLogger("contract");
+        logger.setUseParentHandlers(false);
+        logger.addHandler(
+                new Handler() {
+                    @Override
+                    public void publish(LogRecord entry) {
+                        say(
+                                entry.getLevel()
+                                        + " "
+                                        + entry.getMessage()
+                                        + " "
+                                        + entry.getSequenceNumber());
+                    }
+
+                    @Override
+                    public void flush() {}
+
+                    @Override
+                    public void close() {}
+                });
+        logger.info("one");
+        logger.fine("two");
+        logger.setLevel(Level.FINE);
+        logger.fine("three");
+    }
+
+    /// A bean of a program.
+    public interface CounterMBean {
+        int getCount();
+    }
+
+    /// It.
+    public static class Counter implements CounterMBean {
+        @Override
+        public int getCount() {
+            return 7;
+        }
+    }
+
+    static void beansAreRegisteredOnce() throws Exception {
+        var server = ManagementFactory.getPlatformMBeanServer();
+        var name = new ObjectName("contract:type=Counter");
+        server.registerMBean(new Counter(), name);
+        say(server.getAttribute(name, "Count"));
+        try {
+            server.registerMBean(new Counter(), name);
+        } catch (javax.management.InstanceAlreadyExistsException e) {
+            say("exists");
+        }
+    }
+
+    static void classesAreFoundByAllLoaders() throws Exception {
+        var name = ProcessContracts.class.getName();
+        var loader = Thread.currentThread().getContextClassLoader();
+        say(Class.forName(name) == ProcessContracts.class);
+        say(loader.loadClass(name) == ProcessContracts.class);
+        say(ClassLoader.getSystemClassLoader().loadClass(name) == ProcessContracts.class);
+        say(loader.getResource(name.replace('.', '/') + ".class") != null);
+        say(ServiceLoader.load(Runnable.class).findFirst().isEmpty());
+        say(ProcessContracts.class.getPackageName());
+    }
+
+    static void reflectionAndProxies() throws Throwable {
+        var runnable =
+                (Runnable)
+                        Proxy.newProxyInstance(
+                                ProcessContracts.class.getClassLoader(),
+                                new Class<?>[] {Runnable.class},
+                                (proxy, method, arguments) -> {
+                                    say(method.getName());
+                                    return null;
+                                });
+        runnable.run();
+        long millis = (long) System.class.getMethod("currentTimeMillis").invoke(null);
+        say(Math.abs(millis - System.currentTimeMillis()) < 2000);
+        var nanos =
+                (long)
+                        MethodHandles.lookup()
+                                .findStatic(
+                                        System.class, "nanoTime", MethodType.methodType(long.class))
+                                .invoke();
+        say(Math.abs(nanos - System.nanoTime()) < 2_000_000_000L);
+        var thread =
+                Thread.class
+                        .getConstructor(Runnable.class)
+                        .newInstance((Runnable) () -> say("made"));
+        thread.start();
+        thread.join();
+    }
+}

@@ -1,0 +1,141 @@
+package io.faultline.model.runtime.contract;
+
+import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.timed;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serial;
+import java.io.Serializable;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/// What is not called by its name.
+class ReflectionContracts {
+
+    private static int count;
+    private volatile String name = "before";
+
+    private ReflectionContracts() {}
+
+    static void waitingByReflectionAndHandles() throws Exception {
+        var sleep = Thread.class.getMethod("sleep", long.class);
+        say(timed(() -> sleep.invoke(null, 300L)));
+        var handle =
+                MethodHandles.lookup()
+                        .findVirtual(
+                                TimeUnit.class,
+                                "sleep",
+                                MethodType.methodType(void.class, long.class));
+        say(
+                timed(() -> {
+                    try {
+                        handle.invoke(TimeUnit.MILLISECONDS, 200L);
+                    } catch (Throwable e) {
+                        say(e);
+                    }
+                }));
+    }
+
+    static void threadsByReferencesAndHandles() throws Exception {
+        Function<Runnable, Thread> made = Thread::new;
+        var thread = made.apply(() -> say("one " + Thread.currentThread().isVirtual()));
+        thread.start();
+        thread.join();
+        ThreadFactory factory = Thread::new;
+        var other = factory.newThread(() -> say("two"));
+        other.start();
+        other.join();
+        var start =
+                MethodHandles.publicLookup()
+                        .findStatic(
+                                Thread.class,
+                                "startVirtualThread",
+                                MethodType.methodType(Thread.class, Runnable.class));
+        try {
+            ((Thread) start.invoke((Runnable) () -> say("three"))).join();
+        } catch (Throwable e) {
+            say(e);
+        }
+        say(made.apply(() -> {}).getClass() + " " + (thread.getClass() == Thread.class));
+        say(Thread.class.getDeclaredConstructor().newInstance().isAlive());
+    }
+
+    static void clocksByReferences() throws Exception {
+        LongSupplier nanos = System::nanoTime;
+        Supplier<Instant> now = Instant::now;
+        long begin = nanos.getAsLong();
+        var before = now.get();
+        Thread.sleep(200);
+        say(Contracts.tenths(nanos.getAsLong() - begin));
+        say(Contracts.tenths(java.time.Duration.between(before, now.get()).toNanos()));
+    }
+
+    static void executorsByReferences() throws Exception {
+        Function<Executor, CompletableFuture<String>> task =
+                it -> CompletableFuture.supplyAsync(() -> "done", it);
+        say(task.apply(Runnable::run).get() + " " + task.apply(Thread::startVirtualThread).get());
+    }
+
+    static void fieldsByHandlesAndUpdaters() throws Exception {
+        VarHandle counter =
+                MethodHandles.lookup()
+                        .findStaticVarHandle(ReflectionContracts.class, "count", int.class);
+        say((int) counter.getAndAdd(5) + " " + count);
+        var updater =
+                AtomicReferenceFieldUpdater.newUpdater(
+                        ReflectionContracts.class, String.class, "name");
+        var object = new ReflectionContracts();
+        say(updater.compareAndSet(object, "before", "after") + " " + object.name);
+        var field = ReflectionContracts.class.getDeclaredField("count");
+        field.setInt(null, 9);
+        say(count);
+    }
+
+    /// What can be sent.
+    record Parcel(String text, Colour colour) implements Serializable {
+        @Serial private static final long serialVersionUID = 1;
+    }
+
+    enum Colour {
+        RED
+    }
+
+    static void objectsAreSerialised() throws Exception {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(new Parcel("x", Colour.RED));
+        }
+        try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+            var read = (Parcel) in.readObject();
+            say(read + " " + (read.colour == Colour.RED));
+        }
+    }
+
+    static void exceptionsKeepTheirMessages() {
+        var seen = new java.util.TreeSet<String>();
+        int[] none = {};
+        for (int i = 0; i < 50_000; i++) {
+            try {
+                none[i % 2]++;
+            } catch (ArrayIndexOutOfBoundsException e) {
+                seen.add(String.valueOf(e.getMessage()));
+            }
+        }
+        say(seen.contains("Index 1 out of bounds for length 0"));
+        attempt(() -> Class.forName("no.such.Thing"));
+    }
+}

@@ -1,0 +1,136 @@
+package io.faultline.model.runtime.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.kernel.random.Exponential;
+import io.faultline.model.Probability;
+import io.faultline.model.fault.MessageDuplication;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.model.runtime.net.Options.Option;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// Duplicates cost work in proportion to the traffic: no response feeds a loop. Every packet here
+/// arrives four times, the copies 1.6 s late on average.
+class DuplicatedSegmentsTest {
+
+    private final Lan lan =
+            Lan.of(2, 10)
+                    .during(
+                            0,
+                            1_000_000,
+                            new MessageDuplication(
+                                    new Probability(1),
+                                    3,
+                                    new Exponential(1.6e9),
+                                    List.of(),
+                                    Selector.NOBODY,
+                                    Selector.NOBODY));
+
+    private long events() {
+        return lan.run().simulation().executed();
+    }
+
+    /// Lets time pass in small steps, so that a storm fails the test before it fills the heap.
+    private void pass(long millis) {
+        for (long passed = 0; passed < millis; passed += 100) {
+            lan.pass(100);
+            assertThat(events()).isLessThan(10_000);
+        }
+    }
+
+    private void assertFallsSilent() {
+        pass(200_000);
+        long before = events();
+        pass(100_000);
+        assertThat(events()).isEqualTo(before);
+    }
+
+    private void converse(TcpCalls[] ends, int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            for (int from = 0; from < 2; from++) {
+                lan.write(ends[from], "x");
+                pass(100);
+                assertThat(lan.read(ends[1 - from])).isEqualTo("x");
+            }
+        }
+    }
+
+    @Test
+    void lateAcknowledgementsCauseNoStorm() {
+        converse(lan.connection(), 75);
+        assertFallsSilent();
+    }
+
+    @Test
+    void lateSynFinAndResetCauseNoStorm() {
+        var listener = lan.listener(1);
+        for (int i = 0; i < 10; i++) {
+            var client = lan.connect(0, 1);
+            pass(100);
+            var server = listener.accept();
+            converse(new TcpCalls[] {client, server}, 1);
+            if (i % 2 == 0) {
+                lan.write(client, "never read, so the server resets");
+                pass(100);
+            }
+            lan.now(server::close);
+            lan.now(client::close);
+        }
+        assertFallsSilent();
+    }
+
+    @Test
+    void aDuplicateFinAfterAnOrderlyCloseIsNoError() {
+        var ends = lan.connection();
+        lan.now(() -> ends[0].shutdown(false, true));
+        pass(100);
+        lan.now(ends[1]::close);
+        assertFallsSilent();
+        assertThat(lan.read(ends[0])).isEqualTo("end");
+        assertThat(lan.run().trace().all(ConnectionFailed.class))
+                .noneMatch(failed -> failed.node().toString().equals("n0"));
+    }
+
+    @Test
+    void keepaliveProbesCauseNoStormAndAreAnswered() {
+        var ends = lan.connection();
+        for (var end : ends) {
+            for (var option :
+                    List.of(Option.TCP_KEEPIDLE, Option.TCP_KEEPINTVL, Option.SO_KEEPALIVE)) {
+                lan.now(() -> end.setOption(option.level, option.number, 1));
+            }
+        }
+        converse(ends, 10);
+        pass(60_000);
+        converse(ends, 1);
+    }
+
+    @Test
+    void windowProbesCauseNoStorm() {
+        var ends = lan.connection();
+        int written = lan.write(ends[0], "x".repeat(80_000));
+        assertThat(written).isGreaterThan(Receiver.INITIAL);
+        pass(60_000);
+        int read = lan.read(ends[1]).length();
+        pass(1000);
+        assertThat(read + lan.read(ends[1]).length()).isEqualTo(written);
+        assertFallsSilent();
+    }
+
+    @Test
+    void datagramsForAClosedPortCauseNoStorm() {
+        var socket = lan.now(() -> lan.machine(0).udp());
+        var closed = new Address(lan.machine(1).address(), Lan.PORT);
+        for (int i = 0; i < 50; i++) {
+            lan.now(() -> socket.send(new byte[1], 0, 1, closed));
+            pass(100);
+        }
+        assertFallsSilent();
+    }
+}

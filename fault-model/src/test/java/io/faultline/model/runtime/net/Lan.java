@@ -1,0 +1,136 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.kernel.random.Distribution;
+import io.faultline.model.Bytes;
+import io.faultline.model.Probability;
+import io.faultline.model.Settings;
+import io.faultline.model.TestRun;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.runtime.net.Options.Option;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Some machines on one network, whose programs are the test.
+final class Lan {
+
+    static final int PORT = 80;
+
+    private final TestRun run;
+    private final List<NetworkStack> machines = new ArrayList<>();
+    private NameService names;
+    private long now;
+
+    Lan(int machines, Distribution latency, double loss) {
+        this(machines, latency, loss, 1);
+    }
+
+    Lan(int machines, Distribution latency, double loss, long seed) {
+        var settings = Settings.of(machines).with(Settings.network(latency, new Probability(loss)));
+        run = new TestRun(settings, seed);
+        run.simulation()
+                .within(() -> {
+                    var nodes = run.world().members();
+                    names = new NameService(nodes, run.world().network());
+                    nodes.forEach(node -> this.machines.add(names.stack(node)));
+                });
+    }
+
+    /// Machines that are `millis` apart, one way.
+    static Lan of(int machines, long millis) {
+        return new Lan(machines, Settings.millis(millis), 0);
+    }
+
+    NetworkStack machine(int index) {
+        return machines.get(index);
+    }
+
+    /// To be said before time passes.
+    Lan during(long from, long to, Fault fault) {
+        run.during(from, to, fault);
+        return this;
+    }
+
+    /// Has it observed when so much is received in a row.
+    Lan observing(Bytes... sizes) {
+        names.observe(List.of(sizes));
+        return this;
+    }
+
+    /// Has so much time pass.
+    Lan pass(long millis) {
+        now += millis;
+        run.until(now);
+        return this;
+    }
+
+    long now() {
+        return now;
+    }
+
+    TestRun run() {
+        return run;
+    }
+
+    /// Does something now.
+    <T> T now(Supplier<T> what) {
+        var result = new ArrayList<T>(1);
+        run.simulation().within(() -> result.add(what.get()));
+        return result.getFirst();
+    }
+
+    void now(Runnable what) {
+        run.simulation().within(what);
+    }
+
+    /// A socket that listens on [#PORT] of a machine.
+    TcpCalls listener(int machine) {
+        return now(() -> {
+            var socket = machine(machine).tcp();
+            socket.setOption(Option.SO_REUSEADDR.level, Option.SO_REUSEADDR.number, 1);
+            socket.bind(Address.ANY, PORT);
+            socket.listen(50);
+            return socket;
+        });
+    }
+
+    /// A socket of a machine that connects to [#PORT] of another.
+    TcpCalls connect(int from, int to) {
+        return now(() -> {
+            var socket = machine(from).tcp();
+            socket.connect(machine(to).address(), PORT);
+            return socket;
+        });
+    }
+
+    /// Both ends of a connection between the first two machines: that of the first machine first.
+    TcpCalls[] connection() {
+        var listener = listener(1);
+        var client = connect(0, 1);
+        while (listener.ready() == 0) {
+            pass(1);
+        }
+        return new TcpCalls[] {client, listener.accept()};
+    }
+
+    int write(TcpCalls socket, String text) {
+        return now(() -> write(socket, text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static int write(TcpCalls socket, byte[] bytes) {
+        return socket.write(bytes, 0, bytes.length);
+    }
+
+    /// What can be read now; or the number of the error, or `end`.
+    String read(TcpCalls socket) {
+        var bytes = new byte[1 << 20];
+        int read = now(() -> socket.read(bytes, 0, bytes.length));
+        return read > 0
+                ? new String(bytes, 0, read, StandardCharsets.UTF_8)
+                : read == 0 ? "end" : String.valueOf(read);
+    }
+}

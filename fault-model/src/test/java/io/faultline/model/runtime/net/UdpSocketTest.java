@@ -1,0 +1,192 @@
+package io.faultline.model.runtime.net;
+
+import static io.faultline.jdk.Errno.EACCES;
+import static io.faultline.jdk.Errno.EADDRINUSE;
+import static io.faultline.jdk.Errno.EAGAIN;
+import static io.faultline.jdk.Errno.ECONNREFUSED;
+import static io.faultline.jdk.Errno.EMSGSIZE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.SocketCalls;
+import io.faultline.jdk.UdpCalls;
+import io.faultline.kernel.random.Constant;
+import io.faultline.kernel.random.Uniform;
+import io.faultline.model.runtime.net.Options.Option;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Datagrams arrive once, or not at all, in any order.
+class UdpSocketTest {
+
+    private static UdpCalls bound(Lan lan, int machine) {
+        var socket = lan.machine(machine).udp();
+        assertThat(socket.bind(Address.ANY, Lan.PORT)).isZero();
+        return socket;
+    }
+
+    private static int send(Lan lan, UdpCalls from, int to, int... bytes) {
+        var datagram = new byte[bytes.length];
+        for (int i = 0; i < bytes.length; i++) {
+            datagram[i] = (byte) bytes[i];
+        }
+        var address = new Address(lan.machine(to).address(), Lan.PORT);
+        return lan.now(() -> from.send(datagram, 0, datagram.length, address));
+    }
+
+    private static List<Integer> received(UdpCalls socket) {
+        var all = new ArrayList<Integer>();
+        var datagram = new byte[1];
+        while (socket.read(datagram, 0, 1) > 0) {
+            all.add((int) datagram[0]);
+        }
+        return all;
+    }
+
+    @Test
+    void aDatagramSaysWhereItIsFromAndIsAnswered() {
+        var lan = Lan.of(2, 10);
+        var server = bound(lan, 1);
+        var client = lan.machine(0).udp();
+        assertThat(send(lan, client, 1, 7)).isOne();
+        lan.pass(10);
+        assertThat(received(server)).containsExactly(7);
+        assertThat(server.sender())
+                .isEqualTo(new Address(lan.machine(0).address(), client.local().port()));
+        lan.now(() -> server.send(new byte[] {8}, 0, 1, server.sender()));
+        lan.pass(10);
+        assertThat(received(client)).containsExactly(8);
+    }
+
+    @Test
+    void aSocketIsClosedAfterItsMachineHasLostItsPower() {
+        var lan = Lan.of(1, 10);
+        var old = bound(lan, 0);
+        lan.machine(0).powerOff();
+        var next = bound(lan, 0);
+        lan.now(() -> {
+            old.close();
+            return 0;
+        });
+        assertThat(lan.machine(0).udp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
+        next.close();
+        bound(lan, 0);
+    }
+
+    @Test
+    void theShareOfLossIsLostForGood() {
+        var lan = new Lan(2, new Constant(1e6), 0.2);
+        var server = bound(lan, 1);
+        var client = lan.machine(0).udp();
+        int arrived = 0;
+        for (int i = 0; i < 2000; i++) {
+            send(lan, client, 1, 0);
+            lan.pass(1);
+            arrived += received(server).size();
+        }
+        lan.pass(10_000);
+        assertThat(received(server)).isEmpty();
+        assertThat(arrived / 2000.0).isCloseTo(0.8, within(0.03)); // three standard deviations
+    }
+
+    @Test
+    void laterOnesMayOvertake() {
+        var lan = new Lan(2, new Uniform(1e6, 50e6), 0);
+        var server = bound(lan, 1);
+        var client = lan.machine(0).udp();
+        for (int i = 0; i < 10; i++) {
+            send(lan, client, 1, i);
+        }
+        lan.pass(50);
+        assertThat(received(server))
+                .containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5, 6, 7, 8, 9)
+                .isNotEqualTo(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+    }
+
+    @Test
+    void onlyWhoIsConnectedHearsThatThereIsNoSuchPort() {
+        var lan = Lan.of(2, 10);
+        var client = lan.machine(0).udp();
+        send(lan, client, 1, 0);
+        lan.pass(20);
+        assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-EAGAIN);
+        client.connect(lan.machine(1).address(), Lan.PORT);
+        lan.now(() -> client.write(new byte[1], 0, 1));
+        lan.pass(20);
+        assertThat(client.ready() & SocketCalls.ERROR).isNotZero();
+        assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-ECONNREFUSED);
+        assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-EAGAIN);
+    }
+
+    @Test
+    void aConnectedSocketHearsNobodyElse() {
+        var lan = Lan.of(3, 10);
+        var server = bound(lan, 0);
+        server.connect(lan.machine(1).address(), Lan.PORT);
+        send(lan, bound(lan, 1), 0, 1);
+        send(lan, bound(lan, 2), 0, 2);
+        lan.pass(10);
+        assertThat(received(server)).containsExactly(1);
+    }
+
+    /// 212 992 bytes, of which each datagram takes 512 besides its own.
+    @Test
+    void whatAProgramDoesNotReadIsLostOnceTheBufferIsFull() {
+        var lan = Lan.of(2, 10);
+        var server = bound(lan, 1);
+        var client = lan.machine(0).udp();
+        var address = new Address(lan.machine(1).address(), Lan.PORT);
+        for (int i = 0; i < 300; i++) {
+            lan.now(() -> client.send(new byte[1000], 0, 1000, address));
+        }
+        lan.pass(10);
+        assertThat(received(server)).hasSize(212_992 / 1512);
+    }
+
+    @Test
+    void whatCannotBeSentIsRefused() {
+        var lan = Lan.of(2, 10);
+        var socket = lan.machine(0).udp();
+        var somewhere = new Address(lan.machine(1).address(), 1);
+        var everybody = new Address(Address.BROADCAST, 1);
+        assertThat(socket.send(new byte[65_508], 0, 65_508, somewhere)).isEqualTo(-EMSGSIZE);
+        assertThat(socket.send(new byte[1], 0, 1, everybody)).isEqualTo(-EACCES);
+    }
+
+    @Test
+    void aGroupGetsWhatIsSentToIt() {
+        var lan = Lan.of(3, 10);
+        var group = new Address(230 << 24 | 1, Lan.PORT);
+        var sender = bound(lan, 0);
+        var member = bound(lan, 1);
+        var other = bound(lan, 2);
+        assertThat(sender.join(group.host(), true)).isZero();
+        assertThat(member.join(group.host(), true)).isZero();
+        lan.now(() -> sender.send(new byte[] {7}, 0, 1, group));
+        lan.pass(10);
+        assertThat(received(sender)).containsExactly(7);
+        assertThat(received(member)).containsExactly(7);
+        assertThat(received(other)).isEmpty();
+
+        member.join(group.host(), false);
+        sender.setOption(Option.IP_MULTICAST_LOOP.level, Option.IP_MULTICAST_LOOP.number, 0);
+        lan.now(() -> sender.send(new byte[] {8}, 0, 1, group));
+        lan.pass(10);
+        assertThat(received(sender)).isEmpty();
+        assertThat(received(member)).isEmpty();
+    }
+
+    @Test
+    void aPortBelongsToOneSocketUntilThatIsClosed() {
+        var lan = Lan.of(1, 0);
+        var first = bound(lan, 0);
+        assertThat(lan.machine(0).udp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
+        first.close();
+        bound(lan, 0);
+    }
+}

@@ -1,0 +1,86 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.report.chart.ClusterMap.Look;
+import io.faultline.report.html.Html;
+import io.faultline.report.html.Instants;
+import io.faultline.report.text.NameRanges;
+
+import java.util.List;
+
+/// The picture of a cluster on a page: how it is at the start, and when most is wrong. On the page
+/// of a run, `timeline/cluster.js` makes one of the two, which shows any instant.
+public final class ClusterCard {
+
+    private static final int MOST_NAMES = 4;
+
+    private final ClusterMap map;
+    private final Instants times;
+
+    public ClusterCard(ClusterMap map, Instants times) {
+        this.map = map;
+        this.times = times;
+    }
+
+    public void write(Html html) {
+        html.raw("<div class=\"card cluster\" id=\"cluster\"><h3>The cluster</h3>\n");
+        html.raw("<p class=\"look\"><b>What to look for.</b> Each box is a node in its place, or");
+        html.raw(" several nodes. It says what is really so there, and what the controller takes");
+        html.raw(" its partitions for. Letters are the sides of a cut network.</p>\n");
+        frame("At the start", SimTime.ZERO, html);
+        map.telling().ifPresent(at -> frame("When most is wrong, at " + times.of(at), at, html));
+        html.raw("</div>\n");
+    }
+
+    private void frame(String title, SimTime at, Html html) {
+        var cut = ClusterMap.at(at, map.cuts());
+        html.write("<section class=\"frame\"><h4>%s</h4>\n", title);
+        html.write(
+                "<p class=\"state\">In charge: <b class=\"charge\">%s</b>. Network: <b"
+                        + " class=\"cut\">%s</b>.</p>\n"
+                        + "<div class=\"regions\">",
+                ClusterMap.at(at, map.charge()), cut.sentence());
+        var ring = new ClusterRing(map);
+        if (ring.isDrawn()) {
+            ring.write(at, html);
+        }
+        map.byPlace()
+                .forEach((region, places) -> {
+                    // The coordinator's box has no place.
+                    html.raw("<div class=\"region" + (region.isEmpty() ? " alone" : "") + "\">");
+                    heading("h5", region, html);
+                    places.forEach((place, spots) -> {
+                        html.raw("<div class=\"zone\">");
+                        heading("h6", places.size() > 1 ? place : "", html);
+                        html.raw("<ul>");
+                        spots.forEach(i -> spot(i, at, cut.sides().get(i), html));
+                        html.raw("</ul></div>");
+                    });
+                    html.raw("</div>\n");
+                });
+        html.raw("</div></section>\n");
+    }
+
+    private static void heading(String element, String name, Html html) {
+        if (!name.isEmpty() && !name.equals("default")) {
+            html.element(element, name);
+        }
+    }
+
+    private void spot(int number, SimTime at, String side, Html html) {
+        var spot = map.spots().get(number);
+        Look look = ClusterMap.at(at, spot.looks());
+        html.write(
+                "<li class=\"%s\" data-spot=\"%s\"><b>%s</b> <i>%s</i>",
+                ClusterMap.cssName(look.tone()), number, spot.name(), side);
+        if (!spot.residents().isEmpty()) {
+            html.write(" <small>%s</small>", residents(spot.residents()));
+        }
+        html.write(" <span>%s</span></li>", look.text());
+    }
+
+    private static String residents(List<PartitionId> some) {
+        return NameRanges.of(some.stream().map(PartitionId::toString).toList(), MOST_NAMES);
+    }
+}

@@ -1,0 +1,100 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.chart.ClusterMap.Cut;
+import io.faultline.report.chart.ClusterMap.Tone;
+import io.faultline.report.html.Html;
+
+/// The nodes of a small cluster in a ring, with the links between them. `timeline/cluster.js` draws
+/// another instant into it.
+///
+/// @param map with a node for each spot
+record ClusterRing(ClusterMap map) {
+
+    /// More nodes have too many links to see any.
+    private static final int MOST = 16;
+
+    private static final int MIDDLE_X = 170;
+    private static final int MIDDLE_Y = 140;
+    private static final int RADIUS = 100;
+    private static final int NAME = 18;
+
+    boolean isDrawn() {
+        return map.spots().size() > 1 && map.spots().size() <= MOST;
+    }
+
+    void write(SimTime at, Html html) {
+        int size = map.spots().size();
+        var cut = ClusterMap.at(at, map.cuts());
+        html.raw("<svg class=\"ring\" viewBox=\"0 0 340 280\" role=\"img\" aria-label=\"The links");
+        html.raw(" between nodes; the text beside it says which are cut\">");
+        // Where no style sheet is allowed, attributes are all there is.
+        html.raw("<g fill=\"none\" stroke=\"#93a0b0\">");
+        for (int one = 0; one < size; one++) {
+            for (int other = one + 1; other < size; other++) {
+                int x = x(one, RADIUS);
+                int y = y(one, RADIUS);
+                int toX = x(other, RADIUS);
+                int toY = y(other, RADIUS);
+                html.write("<path class=\"%s\" ", link(cut, one, other));
+                html.write("data-link=\"%s %s\" d=\"M%s %s", one, other, x, y);
+                html.write("L%s %sL%s %s\"/>", (x + toX) / 2, (y + toY) / 2, toX, toY);
+            }
+        }
+        html.raw("</g>");
+        for (int i = 0; i < size; i++) {
+            node(i, at, html);
+        }
+        html.raw("</svg>");
+    }
+
+    private void node(int number, SimTime at, Html html) {
+        var spot = map.spots().get(number);
+        var tone = ClusterMap.at(at, spot.looks()).tone();
+        boolean isInCharge = ClusterMap.at(at, map.charge()).split(" ")[0].equals(spot.name());
+        int x = x(number, RADIUS);
+        int y = y(number, RADIUS);
+        int aside = x(number, RADIUS + NAME);
+        int below = y(number, RADIUS + NAME) + 4;
+        html.write("<g class=\"%s\" data-dot=\"%s\">", ClusterMap.cssName(tone), number);
+        html.write("<circle cx=\"%s\" cy=\"%s\" r=\"11\" fill=\"#fff\" stroke=\"#00694c\"/>", x, y);
+        html.write("<text class=\"sign\" text-anchor=\"middle\" x=\"%s\" y=\"%s\">", x, y + 5);
+        html.write("%s</text><text ", isInCharge ? "★" : sign(tone));
+        html.write("text-anchor=\"%s\" x=\"%s\" y=\"%s\">", anchor(aside), aside, below);
+        html.write("%s</text></g>", spot.name());
+    }
+
+    private static String sign(Tone tone) {
+        return switch (tone) {
+            case UP -> "";
+            case DOUBTED -> "?";
+            case PARTLY -> "–";
+            case DOWN -> "✕";
+        };
+    }
+
+    private static String anchor(int x) {
+        return x < MIDDLE_X - NAME ? "end" : x > MIDDLE_X + NAME ? "start" : "middle";
+    }
+
+    /// Whether a link is whole, cut in one direction, or cut.
+    private static String link(Cut cut, int one, int other) {
+        var from = cut.sides().get(one);
+        var to = cut.sides().get(other);
+        boolean isThere = cut.closed().contains(from + ">" + to);
+        boolean isBack = cut.closed().contains(to + ">" + from);
+        return isThere && isBack ? "cut" : isThere || isBack ? "half" : "whole";
+    }
+
+    private int x(int number, int radius) {
+        return (int) Math.round(MIDDLE_X + radius * StrictMath.sin(angle(number)));
+    }
+
+    private int y(int number, int radius) {
+        return (int) Math.round(MIDDLE_Y - radius * StrictMath.cos(angle(number)));
+    }
+
+    private double angle(int number) {
+        return 2 * Math.PI * number / map.spots().size();
+    }
+}

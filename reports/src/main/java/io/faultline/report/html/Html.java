@@ -1,0 +1,205 @@
+package io.faultline.report.html;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// A page that is being written, in the style of all our pages.
+public final class Html {
+
+    private static final int UNFINISHED_SECONDS = 4;
+
+    private final StringBuilder html = new StringBuilder();
+
+    private Html() {}
+
+    /// A part of a page.
+    public static Html part() {
+        return new Html();
+    }
+
+    /// A page. It is one file and fetches nothing, which its content security policy enforces.
+    ///
+    /// @param script the name of its script, if it has one
+    /// @param main what is to be seen on it
+    public static String page(String title, Optional<String> script, Consumer<Html> main) {
+        return page(
+                title,
+                resource("report.css"),
+                script.map(Html::resource).stream().toList(),
+                Optional.empty(),
+                main);
+    }
+
+    /// A page that a program on this machine serves: it may ask that program for more, and no
+    /// other.
+    ///
+    /// @param name the name of its style and its script
+    public static String served(String name, String title, Consumer<Html> main) {
+        return page(
+                title,
+                resource("report.css") + resource(name + ".css"),
+                List.of(resource(name + ".js")),
+                new Head(
+                        "connect-src 'self'; frame-src 'self'; ",
+                        "<noscript>" + refresh(2) + "</noscript>\n"),
+                Optional.empty(),
+                main);
+    }
+
+    /// A page about something that goes on: it is loaded again every few seconds, until a page
+    /// takes its place that is not.
+    public static String unfinished(
+            String title, String style, List<String> scripts, Consumer<Html> main) {
+        var head = new Head("", refresh(UNFINISHED_SECONDS) + "\n");
+        return page(title, style, scripts, head, Optional.empty(), main);
+    }
+
+    private static String refresh(int seconds) {
+        return "<meta http-equiv=\"refresh\" content=\"" + seconds + "\">";
+    }
+
+    /// What else a page has in its head.
+    ///
+    /// @param sources what it may ask for, as its content security policy says it
+    /// @param markup further elements
+    private record Head(String sources, String markup) {
+        static final Head NONE = new Head("", "");
+    }
+
+    /// A page with scripts that read data.
+    ///
+    /// @param data JSON without any `<`, which scripts find in the element `run-data`
+    public static String page(
+            String title,
+            String style,
+            List<String> scripts,
+            Optional<String> data,
+            Consumer<Html> main) {
+        return page(title, style, scripts, Head.NONE, data, main);
+    }
+
+    private static String page(
+            String title,
+            String style,
+            List<String> scripts,
+            Head head,
+            Optional<String> data,
+            Consumer<Html> main) {
+        var html = new Html();
+        html.raw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
+        html.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
+        html.raw(
+                "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none';"
+                        + " style-src '"
+                        + hash(style)
+                        + "'; "
+                        + (scripts.isEmpty() ? "" : "script-src " + hashes(scripts) + "; ")
+                        + head.sources()
+                        + "base-uri 'none'; form-action 'none'\">\n");
+        html.raw(head.markup());
+        html.element("title", title);
+        html.raw("<style>" + style + "</style>\n</head>\n<body>\n");
+        var paint = Paint.of(style);
+        html.raw(paint.on(resource("patterns.svg")));
+        html.raw("<main>\n");
+        var content = part();
+        main.accept(content);
+        html.raw(paint.on(content.toString()));
+        html.raw("</main>\n");
+        data.ifPresent(json -> {
+            html.raw("<script type=\"application/json\" id=\"run-data\">");
+            html.raw(json);
+            html.raw("</script>\n");
+        });
+        scripts.forEach(script -> html.raw("<script>" + script + "</script>\n"));
+        html.raw("</body>\n</html>\n");
+        return html.toString();
+    }
+
+    /// Writes markup as it is.
+    public void raw(String markup) {
+        html.append(markup);
+    }
+
+    /// Writes text, with what would be markup in it made harmless.
+    public void text(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            switch (c) {
+                case '&' -> html.append("&amp;");
+                case '<' -> html.append("&lt;");
+                case '>' -> html.append("&gt;");
+                case '"' -> html.append("&quot;");
+                default -> html.append(c);
+            }
+        }
+    }
+
+    /// Writes markup with texts in it.
+    ///
+    /// @param markup has `%s` for each of the texts
+    public void write(String markup, Object... texts) {
+        int from = 0;
+        for (var text : texts) {
+            int at = markup.indexOf("%s", from);
+            raw(markup.substring(from, at));
+            text(text.toString());
+            from = at + 2;
+        }
+        raw(markup.substring(from));
+    }
+
+    /// Writes an element that holds text.
+    public void element(String name, String text) {
+        write("<%s>%s</%s>", name, text, name);
+    }
+
+    /// Writes a cell of a table with a number, which names its column where the screen is too
+    /// narrow for columns.
+    public void number(String column, String value) {
+        write("<td class=\"number\" data-column=\"%s\">%s</td>", column, value);
+    }
+
+    @Override
+    public String toString() {
+        return html.toString();
+    }
+
+    public static String resource(String name) {
+        try (var in = Html.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String hashes(List<String> scripts) {
+        return scripts.stream()
+                .map(script -> "'" + hash(script) + "'")
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String hash(String content) {
+        try {
+            var digest =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(content.getBytes(StandardCharsets.UTF_8));
+            return "sha256-" + Base64.getEncoder().encodeToString(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    /// Returns the text with its first letter in upper case.
+    public static String capital(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+}

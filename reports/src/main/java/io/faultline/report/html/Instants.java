@@ -1,0 +1,42 @@
+package io.faultline.report.html;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.text.Quantity;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/// How the page of a run writes instants: in seconds, as all results do; or, if the run takes an
+/// hour or more, by the clock: `1:00:10.000` for `3610.000s`. `timeline/data.js` does the same.
+///
+/// @param areByClock whether they are written by the clock
+public record Instants(boolean areByClock) {
+
+    private static final long HOUR = Quantity.nanosPer("h");
+    private static final Pattern INSTANT =
+            Pattern.compile("(?i)\\b(at|from|to|until|since) (\\d+)(\\.\\d+)s\\b");
+
+    /// Of a run that ends then.
+    public static Instants until(SimTime end) {
+        return new Instants(end.nanos() >= HOUR);
+    }
+
+    /// An instant.
+    public String of(SimTime time) {
+        return in("at " + time).substring(3);
+    }
+
+    /// A sentence with its instants as pages have them, and no time finer than a millisecond.
+    public String in(String sentence) {
+        var text = Quantity.inMilliseconds(sentence);
+        return areByClock
+                ? INSTANT.matcher(text)
+                        .replaceAll(it -> it.group(1) + " " + byClock(it.group(2)) + it.group(3))
+                : text;
+    }
+
+    private static String byClock(String seconds) {
+        long all = Long.parseLong(seconds);
+        return String.format(Locale.ROOT, "%d:%02d:%02d", all / 3600, all / 60 % 60, all % 60);
+    }
+}

@@ -1,0 +1,168 @@
+package io.faultline.report.impact;
+
+import io.faultline.model.Kind;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.text.Quantity;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/// The rows of one fault in many runs. Each row adds one sample to each distribution.
+///
+/// @param target what it hit; empty unless that is the same in all runs
+/// @param detected the longest time to detection, where it was detected
+/// @param serviceBack for each way in which service came back, the time that belongs to it; 0 where
+///   none does
+/// @param shards how many shards were unavailable
+/// @param outage the longest outage
+/// @param leaderless the longest time without a leader, where there was one
+/// @param failedRequests how many requests failed
+/// @param losses in how many rows data was lost
+/// @param lost all of that data
+record FaultDistribution(
+        String target,
+        Samples detected,
+        Map<ServiceBack, Samples> serviceBack,
+        Samples shards,
+        Samples outage,
+        Samples leaderless,
+        Samples failedRequests,
+        long losses,
+        DataLoss lost) {
+
+    static FaultDistribution of(FaultImpact row) {
+        return new FaultDistribution(
+                row.target(),
+                sample(row.detectedMax()),
+                Map.of(
+                        row.serviceBack(),
+                        Samples.of(row.serviceBackAfter().orElse(Duration.ZERO).toNanos())),
+                Samples.of(row.shards()),
+                Samples.of(row.longestOutage().toNanos()),
+                sample(row.leaderless()),
+                Samples.of(row.failedRequests()),
+                row.lost().isNone() ? 0 : 1,
+                row.lost());
+    }
+
+    private static Samples sample(Optional<Duration> span) {
+        return span.map(it -> Samples.of(it.toNanos())).orElseGet(Samples::of);
+    }
+
+    static FaultDistribution merge(List<FaultDistribution> all) {
+        var back = new EnumMap<ServiceBack, Samples>(ServiceBack.class);
+        for (var how : ServiceBack.values()) {
+            var those = all.stream().filter(it -> it.serviceBack.containsKey(how)).toList();
+            if (!those.isEmpty()) {
+                back.put(how, merged(those, it -> it.serviceBack.get(how)));
+            }
+        }
+        var target = all.getFirst().target;
+        return new FaultDistribution(
+                all.stream().allMatch(it -> it.target.equals(target)) ? target : "",
+                merged(all, FaultDistribution::detected),
+                back,
+                merged(all, FaultDistribution::shards),
+                merged(all, FaultDistribution::outage),
+                merged(all, FaultDistribution::leaderless),
+                merged(all, FaultDistribution::failedRequests),
+                all.stream().mapToLong(FaultDistribution::losses).sum(),
+                all.stream().map(FaultDistribution::lost).reduce(DataLoss.NONE, DataLoss::and));
+    }
+
+    static <T> Samples merged(List<T> all, Function<T, Measurement> part) {
+        return (Samples) Measurement.merge(all.stream().map(part).toList());
+    }
+
+    private long count() {
+        return shards.count();
+    }
+
+    /// The cell shows the worst way in which service came back, and a note counts all of them.
+    ImpactTable.Row row(Optional<Integer> fault, String kind, boolean hasRequests) {
+        var worst = Collections.max(serviceBack.keySet());
+        var notes = new ArrayList<String>();
+        if (!detected.isEmpty() && detected.count() < count()) {
+            notes.add("detected " + howOften(detected.count()));
+        }
+        if (serviceBack.size() > 1) {
+            notes.add(
+                    serviceBack.entrySet().stream()
+                            .map(it ->
+                                    Quantity.count(it.getValue().count())
+                                            + " × "
+                                            + back(it.getKey()))
+                            .collect(Collectors.joining("; ", "service back: ", "")));
+        }
+        if (losses > 0) {
+            notes.add("lost data %s: %s".formatted(howOften(losses), ImpactWording.loss(lost)));
+        }
+        return new ImpactTable.Row(
+                ImpactWording.key(fault, kind),
+                ImpactWording.name(kind, target),
+                List.of(
+                        detected.isEmpty() ? "no" : spread(detected, ImpactWording::time),
+                        back(worst)
+                                + (serviceBack.size() > 1
+                                        ? " ("
+                                                + Quantity.count(serviceBack.get(worst).count())
+                                                + "×)"
+                                        : ""),
+                        spread(shards, Quantity::count),
+                        outage.percentile(100) == 0 ? "" : spread(outage, ImpactWording::time),
+                        leaderless.isEmpty() ? "" : spread(leaderless, ImpactWording::time),
+                        hasRequests ? spread(failedRequests, Quantity::count) : ""),
+                notes);
+    }
+
+    private String howOften(long times) {
+        return "%s of %s times".formatted(Quantity.count(times), Quantity.count(count()));
+    }
+
+    private String back(ServiceBack how) {
+        return ImpactWording.back(how, spread(serviceBack.get(how), ImpactWording::time));
+    }
+
+    /// `median / maximum`, or one value if they read the same.
+    static String spread(Samples samples, LongFunction<String> words) {
+        var median = words.apply(samples.percentile(50));
+        var worst = words.apply(samples.percentile(100));
+        return median.equals(worst) ? median : median + " / " + worst;
+    }
+
+    JsonObject json(JsonObject named) {
+        var back = new JsonObject();
+        serviceBack.forEach((how, after) -> back.with(Kind.name(how), json(after)));
+        return named.with("target", target)
+                .with("count", count())
+                .with("detected", json(detected))
+                .with("serviceBack", back)
+                .with("shards", json(shards))
+                .with("longestOutage", json(outage))
+                .with("leaderless", json(leaderless))
+                .with("failedRequests", json(failedRequests))
+                .with("losses", losses)
+                .with("lost", lost);
+    }
+
+    static JsonObject json(Samples samples) {
+        var json = new JsonObject().with("n", samples.count());
+        return samples.isEmpty()
+                ? json
+                : json.with("min", samples.percentile(0))
+                        .with("p50", samples.percentile(50))
+                        .with("p90", samples.percentile(90))
+                        .with("p99", samples.percentile(99))
+                        .with("max", samples.percentile(100));
+    }
+}

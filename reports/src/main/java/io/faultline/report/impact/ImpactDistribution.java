@@ -1,0 +1,238 @@
+package io.faultline.report.impact;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+
+/// The impact of the faults of one scenario over many runs. Merging gives the same result in any
+/// order and grouping.
+public final class ImpactDistribution {
+
+    /// No runs.
+    public static final ImpactDistribution EMPTY = merge(List.of());
+
+    /// Unavailability is sampled in parts per billion.
+    private static final double BILLION = 1e9;
+
+    private final SortedMap<Key, FaultDistribution> faults;
+    private final Samples unavailability;
+    private final Samples longestOutage;
+    private final Worst worst;
+    private final Counts counts;
+
+    /// @param fault the position in the scenario; [#NONE] for a drawn fault, or for no fault
+    private record Key(int fault, String kind) implements Comparable<Key> {
+        static final int NONE = Integer.MAX_VALUE;
+
+        Optional<Integer> position() {
+            return Optional.of(fault).filter(it -> it != NONE);
+        }
+
+        @Override
+        public int compareTo(Key other) {
+            return fault == other.fault
+                    ? kind.compareTo(other.kind)
+                    : Integer.compare(fault, other.fault);
+        }
+    }
+
+    /// The run with the longest outage; of several, the one with the lowest seed.
+    private record Worst(long outage, long seed, long slo) {
+        static final Worst NONE = new Worst(-1, 0, 0);
+        static final Comparator<Worst> ORDER =
+                Comparator.comparingLong(Worst::outage)
+                        .thenComparing(Worst::seed, Comparator.reverseOrder())
+                        .thenComparingLong(Worst::slo);
+    }
+
+    private record Counts(long beyondSlo, long withLoss, long requests, long failedRequests) {}
+
+    private ImpactDistribution(
+            SortedMap<Key, FaultDistribution> faults,
+            Samples unavailability,
+            Samples longestOutage,
+            Worst worst,
+            Counts counts) {
+        this.faults = faults;
+        this.unavailability = unavailability;
+        this.longestOutage = longestOutage;
+        this.worst = worst;
+        this.counts = counts;
+    }
+
+    /// One run.
+    public static ImpactDistribution of(long seed, Impact impact) {
+        var faults = new TreeMap<Key, FaultDistribution>();
+        for (var row : impact.faults()) {
+            faults.put(
+                    new Key(row.fault().orElse(Key.NONE), row.kind()), FaultDistribution.of(row));
+        }
+        long longest = impact.longestOutage().toNanos();
+        return new ImpactDistribution(
+                faults,
+                Samples.of(Math.max(0, Math.round((1 - impact.availability()) * BILLION))),
+                Samples.of(longest),
+                new Worst(longest, seed, impact.slo().toNanos()),
+                new Counts(
+                        impact.exceedsSlo() ? 1 : 0,
+                        impact.lost().isNone() ? 0 : 1,
+                        impact.requests(),
+                        impact.failedRequests()));
+    }
+
+    /// The runs of all parts.
+    public static ImpactDistribution merge(List<ImpactDistribution> all) {
+        var parts = all.stream().filter(it -> it.runs() > 0).toList();
+        if (parts.size() == 1) {
+            return parts.getFirst();
+        }
+        var rows = new TreeMap<Key, List<FaultDistribution>>();
+        for (var part : parts) {
+            part.faults.forEach(
+                    (key, row) -> rows.computeIfAbsent(key, _ -> new ArrayList<>()).add(row));
+        }
+        var faults = new TreeMap<Key, FaultDistribution>();
+        rows.forEach((key, those) -> faults.put(key, FaultDistribution.merge(those)));
+        return parts.isEmpty()
+                ? new ImpactDistribution(
+                        faults, Samples.of(), Samples.of(), Worst.NONE, new Counts(0, 0, 0, 0))
+                : new ImpactDistribution(
+                        faults,
+                        FaultDistribution.merged(parts, it -> it.unavailability),
+                        FaultDistribution.merged(parts, it -> it.longestOutage),
+                        Collections.max(parts.stream().map(it -> it.worst).toList(), Worst.ORDER),
+                        new Counts(
+                                sum(parts, Counts::beyondSlo),
+                                sum(parts, Counts::withLoss),
+                                sum(parts, Counts::requests),
+                                sum(parts, Counts::failedRequests)));
+    }
+
+    private static long sum(List<ImpactDistribution> parts, ToLongFunction<Counts> count) {
+        return parts.stream().map(it -> it.counts).mapToLong(count).sum();
+    }
+
+    /// How many runs it covers.
+    public long runs() {
+        return longestOutage.count();
+    }
+
+    /// A position at which a swarm drew several kinds of fault means nothing across runs, so those
+    /// faults are grouped by kind, the one with the longest outage first.
+    private SequencedMap<Key, FaultDistribution> rows() {
+        var kinds = faults.keySet().stream().collect(groupingBy(Key::fault, counting()));
+        var rows = new TreeMap<Key, FaultDistribution>();
+        faults.forEach((key, row) ->
+                rows.merge(
+                        kinds.get(key.fault) > 1 ? new Key(Key.NONE, key.kind) : key,
+                        row,
+                        (one, other) -> FaultDistribution.merge(List.of(one, other))));
+        var sorted = new LinkedHashMap<Key, FaultDistribution>();
+        rows.keySet().stream()
+                .sorted(
+                        Comparator.comparingInt(Key::fault)
+                                .thenComparingLong(key -> -rows.get(key).outage().percentile(100)))
+                .forEach(key -> sorted.put(key, rows.get(key)));
+        return sorted;
+    }
+
+    /// A row for each fault, and the totals; empty if no run recorded its impact.
+    ///
+    /// @param allRuns how many runs there are, including those that did not record it
+    public Optional<ImpactTable> table(long allRuns) {
+        if (runs() == 0) {
+            return Optional.empty();
+        }
+        var rows = new ArrayList<ImpactTable.Row>();
+        rows().forEach((key, fault) ->
+                rows.add(fault.row(key.position(), key.kind, counts.requests > 0)));
+        var scope =
+                runs() == allRuns
+                        ? Quantity.count(runs(), "run")
+                        : "the %s of %s that recorded their impact"
+                                .formatted(Quantity.count(runs()), Quantity.count(allRuns, "run"));
+        var availability =
+                FaultDistribution.spread(
+                        unavailability, parts -> ImpactWording.percent(1 - parts / BILLION));
+        return Optional.of(
+                new ImpactTable(
+                        rows,
+                        List.of(
+                                "median / worst of %s: availability %s; %s%s; %s"
+                                        .formatted(
+                                                scope,
+                                                availability,
+                                                outages(),
+                                                ImpactWording.requests(
+                                                                counts.failedRequests,
+                                                                counts.requests)
+                                                        + (counts.requests > 0 ? " in all" : ""),
+                                                counts.withLoss == 0
+                                                        ? "no data lost"
+                                                        : "data lost in "
+                                                                + Quantity.count(
+                                                                        counts.withLoss, "run")))));
+    }
+
+    private String outages() {
+        if (worst.outage == 0) {
+            return "no outage";
+        }
+        var slo = "slo " + ImpactWording.time(worst.slo);
+        return "longest outage %s (seed %s); %s"
+                .formatted(
+                        FaultDistribution.spread(longestOutage, ImpactWording::time),
+                        worst.seed,
+                        counts.beyondSlo == 0
+                                ? slo + " met"
+                                : slo + " exceeded in " + Quantity.count(counts.beyondSlo, "run"));
+    }
+
+    /// The field `impact` of `summary.json` and of a comparison; empty if no run recorded it.
+    public Optional<JsonObject> json() {
+        if (runs() == 0) {
+            return Optional.empty();
+        }
+        var rows = new ArrayList<JsonObject>();
+        rows().forEach((key, fault) ->
+                rows.add(
+                        fault.json(
+                                new JsonObject()
+                                        .with("fault", key.position())
+                                        .with("kind", key.kind))));
+        return Optional.of(
+                new JsonObject()
+                        .with("runs", runs())
+                        .with(
+                                "availability",
+                                new JsonObject()
+                                        .with("p50", availability(50))
+                                        .with("min", availability(100)))
+                        .with("longestOutage", FaultDistribution.json(longestOutage))
+                        .with("worstSeedText", Long.toString(worst.seed))
+                        .with("slo", worst.slo)
+                        .with("runsBeyondSlo", counts.beyondSlo)
+                        .with("runsWithDataLoss", counts.withLoss)
+                        .with("requests", counts.requests)
+                        .with("failedRequests", counts.failedRequests)
+                        .with("faults", rows));
+    }
+
+    private double availability(double percentile) {
+        return (BILLION - unavailability.percentile(percentile)) / BILLION;
+    }
+}

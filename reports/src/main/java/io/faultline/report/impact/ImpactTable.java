@@ -1,0 +1,167 @@
+package io.faultline.report.impact;
+
+import io.faultline.report.html.Html;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The impact of faults as a table, for the terminal and for HTML reports. A column in which no row
+/// has a value is left out.
+///
+/// @param rows one for each fault
+/// @param totals lines below the table
+public record ImpactTable(List<Row> rows, List<String> totals) {
+
+    private static final List<String> COLUMNS =
+            List.of("detected", "service back", "shards", "down for", "no leader", "failed");
+    private static final List<String> TITLES =
+            List.of(
+                    "Detected after",
+                    "Service back",
+                    "Shards unavailable",
+                    "Longest outage",
+                    "No leader",
+                    "Failed requests");
+    private static final int WIDTH = 100;
+    private static final String BASE = "base: ";
+    private static final String NEW = "new:  ";
+    private static final String GAP = "  ";
+    private static final String NOTHING = "–";
+
+    /// @param key identifies the fault in other results of the scenario
+    /// @param fault what was injected, and what it hit
+    /// @param cells one for each column; empty where there is nothing to say
+    /// @param notes what has no column, such as lost data
+    public record Row(String key, String fault, List<String> cells, List<String> notes) {
+
+        public Row {
+            cells = List.copyOf(cells);
+            notes = List.copyOf(notes);
+        }
+
+        private Row of(String side) {
+            return new Row(key, side + fault, cells, notes);
+        }
+
+        private String cell(int column) {
+            return cells.get(column).isEmpty() ? NOTHING : cells.get(column);
+        }
+    }
+
+    public ImpactTable {
+        rows = List.copyOf(rows);
+        totals = List.copyOf(totals);
+    }
+
+    /// Both tables in one, with the rows of a fault next to each other.
+    public static ImpactTable compare(ImpactTable base, ImpactTable other) {
+        var rows = new ArrayList<Row>();
+        var unmatched = new ArrayList<>(other.rows);
+        for (var row : base.rows) {
+            rows.add(row.of(BASE));
+            unmatched.stream()
+                    .filter(it -> it.key.equals(row.key))
+                    .findFirst()
+                    .ifPresent(it -> {
+                        unmatched.remove(it);
+                        rows.add(it.of(NEW));
+                    });
+        }
+        unmatched.forEach(it -> rows.add(it.of(NEW)));
+        var totals = new ArrayList<String>();
+        base.totals.forEach(line -> totals.add(BASE + line));
+        other.totals.forEach(line -> totals.add(NEW + line));
+        return new ImpactTable(rows, totals);
+    }
+
+    private int[] columns() {
+        return IntStream.range(0, COLUMNS.size())
+                .filter(i -> rows.stream().anyMatch(row -> !row.cells.get(i).isEmpty()))
+                .toArray();
+    }
+
+    /// Lines for a terminal of 100 columns.
+    ///
+    /// @param most how many rows are shown at most
+    /// @param elsewhere the file that has the others
+    public List<String> lines(int most, String elsewhere) {
+        var shown = rows.size() <= most ? rows : rows.subList(0, most - 1);
+        var columns = columns();
+        var widths = new int[COLUMNS.size()];
+        int room = WIDTH - GAP.length();
+        for (int i : columns) {
+            int longest = shown.stream().mapToInt(row -> row.cell(i).length()).max().orElse(0);
+            widths[i] = Math.max(COLUMNS.get(i).length(), longest);
+            room -= GAP.length() + widths[i];
+        }
+        int limit = room;
+        int names =
+                shown.stream()
+                        .mapToInt(row -> row.fault.length())
+                        .filter(length -> length <= limit)
+                        .reduce("fault".length(), Math::max);
+        var lines = new ArrayList<String>();
+        if (!shown.isEmpty()) {
+            lines.add(line(new Row("", "fault", COLUMNS, List.of()), names, columns, widths));
+        }
+        for (var row : shown) {
+            if (row.fault.length() > names) {
+                lines.add(GAP + row.fault);
+            }
+            lines.add(line(row, names, columns, widths));
+            row.notes.forEach(note -> wrap(GAP + GAP, note, lines));
+        }
+        if (shown.size() < rows.size()) {
+            lines.add(GAP + "… and %s more in %s".formatted(rows.size() - shown.size(), elsewhere));
+        }
+        totals.forEach(total -> wrap(GAP, total, lines));
+        return lines;
+    }
+
+    /// A name that is too long for its column has a line of its own.
+    private static String line(Row row, int names, int[] columns, int[] widths) {
+        var name = row.fault.length() > names ? "" : row.fault;
+        var line = new StringBuilder(GAP).append(name).repeat(" ", names - name.length());
+        for (int i : columns) {
+            line.append(GAP).append(row.cell(i)).repeat(" ", widths[i] - row.cell(i).length());
+        }
+        return line.toString().stripTrailing();
+    }
+
+    /// Breaks a text after its semicolons where it is too long.
+    private static void wrap(String indent, String text, List<String> lines) {
+        var rest = indent + text;
+        while (rest.length() > WIDTH && rest.lastIndexOf("; ", WIDTH - 1) > 0) {
+            int end = rest.lastIndexOf("; ", WIDTH - 1) + 1;
+            lines.add(rest.substring(0, end));
+            rest = indent + GAP + rest.substring(end + 1);
+        }
+        lines.add(rest);
+    }
+
+    /// Writes the section of an HTML report.
+    public void write(Html html) {
+        html.raw("<h2 id=\"impact\">Impact</h2>\n<div class=\"card impact\">");
+        if (!rows.isEmpty()) {
+            var columns = columns();
+            html.raw("<div class=\"scroll\"><table><thead><tr><th>Fault</th>");
+            for (int i : columns) {
+                html.write("<th class=\"number\">%s</th>", TITLES.get(i));
+            }
+            html.raw("</tr></thead><tbody>\n");
+            for (var row : rows) {
+                html.write("<tr><td><b>%s</b>", row.fault);
+                row.notes.forEach(note -> html.write("<small>%s</small>", note));
+                html.raw("</td>");
+                for (int i : columns) {
+                    html.number(TITLES.get(i), row.cell(i));
+                }
+                html.raw("</tr>\n");
+            }
+            html.raw("</tbody></table></div>\n");
+        }
+        totals.forEach(total -> html.element("p", Html.capital(total) + "."));
+        html.raw("</div>\n");
+    }
+}

@@ -1,0 +1,55 @@
+package io.faultline.report.json;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SequencedMap;
+
+/// An object of a file in JSON: fields in the order in which they are added, with values as
+/// [RecordJson] writes them.
+public final class JsonObject {
+
+    private final SequencedMap<String, Object> fields = new LinkedHashMap<>();
+
+    /// Adds a field, unless its value is an empty `Optional`.
+    public JsonObject with(String name, Object value) {
+        switch (value) {
+            case Optional<?> optional -> optional.ifPresent(held -> fields.put(name, held));
+            case OptionalDouble number -> number.ifPresent(held -> fields.put(name, held));
+            case null, default -> fields.put(name, value);
+        }
+        return this;
+    }
+
+    Map<String, Object> fields() {
+        return fields;
+    }
+
+    /// It on one line.
+    public String line() {
+        var bytes = new ByteArrayOutputStream();
+        try (var json = Json.compact(bytes)) {
+            RecordJson.value(json, this);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /// It for people, with a line feed at its end.
+    public String text() {
+        var bytes = new ByteArrayOutputStream();
+        write(bytes);
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /// Writes its [#text].
+    public void write(OutputStream out) {
+        try (var json = Json.indented(out)) {
+            RecordJson.value(json, this);
+            json.writeRaw('\n');
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.faultline.report.json;
+
+import io.faultline.kernel.Accessor;
+import io.faultline.kernel.SimTime;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Writes records as JSON: enums are in kebab-case, partitions and nodes are written by name, and
+/// times and durations are integers of nanoseconds.
+///
+/// In observations names of components are in kebab-case, too. Results have them as they are, and
+/// leave out what is an empty `Optional`.
+public final class RecordJson {
+
+    private static final ClassValue<Shape> SHAPES =
+            new ClassValue<>() {
+                @Override
+                protected Shape computeValue(Class<?> type) {
+                    return Shape.of(type);
+                }
+            };
+
+    /// What a result has of an observation, or proves by one, which is written as in the trace.
+    public record Observed(Object what) {}
+
+    private RecordJson() {}
+
+    /// The name of a record's kind.
+    public static SerializableString kind(Object record) {
+        return SHAPES.get(record.getClass()).kind();
+    }
+
+    /// Writes an observation, or a part of one.
+    public static void write(JsonGenerator json, Object observed) {
+        value(json, observed, false);
+    }
+
+    /// Writes a value of a result: an object, a record, a map, a list, a text, a number or a truth
+    /// value. What a stream has is made as it is written.
+    public static void value(JsonGenerator json, Object value) {
+        value(json, value, true);
+    }
+
+    /// A record of a result on one line.
+    public static String line(Record record) {
+        var bytes = new ByteArrayOutputStream();
+        try (var json = Json.compact(bytes)) {
+            value(json, record);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /// A value that people can read, with lists on one line and a line feed at its end.
+    public static String text(Object value) {
+        var bytes = new ByteArrayOutputStream();
+        try (var json = Json.indented(bytes, new DefaultPrettyPrinter.FixedSpaceIndenter())) {
+            value(json, value);
+            json.writeRaw('\n');
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    private static void record(JsonGenerator json, Record record, boolean inResult) {
+        json.writeStartObject();
+        for (var component : SHAPES.get(record.getClass()).components()) {
+            var value = component.accessor().value(record);
+            if (!component.accessor().isUsual(value)
+                    && !(inResult && Optional.empty().equals(value))) {
+                json.writeName(inResult ? component.name() : component.kebab());
+                value(json, value, inResult);
+            }
+        }
+        json.writeEndObject();
+    }
+
+    private static void value(JsonGenerator json, Object value, boolean inResult) {
+        switch (value) {
+            case null -> json.writeNull();
+            case Long number -> json.writeNumber(number);
+            case Integer number -> json.writeNumber(number);
+            case Double number -> json.writeNumber(number);
+            case Boolean bool -> json.writeBoolean(bool);
+            case String text -> json.writeString(text);
+            case Enum<?> constant -> json.writeString(Kind.name(constant));
+            case Duration span -> json.writeNumber(span.toNanos());
+            case SimTime time -> json.writeNumber(time.nanos());
+            case PartitionId id -> json.writeString(id.toString());
+            case NodeId id -> json.writeString(id.toString());
+            case Optional<?> optional ->
+                    optional.ifPresentOrElse(held -> value(json, held, inResult), json::writeNull);
+            case Collection<?> list -> value(json, list.stream(), inResult);
+            case Stream<?> list -> {
+                json.writeStartArray();
+                list.forEachOrdered(element -> value(json, element, inResult));
+                json.writeEndArray();
+            }
+            case JsonObject object -> value(json, object.fields(), inResult);
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                map.forEach((name, below) -> {
+                    json.writeName((String) name);
+                    value(json, below, inResult);
+                });
+                json.writeEndObject();
+            }
+            case Observed(var what) -> value(json, what, false);
+            case Record record -> record(json, record, inResult);
+            default ->
+                    throw new IllegalArgumentException("no JSON for " + value.getClass().getName());
+        }
+    }
+
+    /// What is written of a record class.
+    private record Shape(SerializableString kind, List<Component> components) {
+        static Shape of(Class<?> type) {
+            return new Shape(
+                    new SerializedString(Kind.name(type)),
+                    Accessor.of(type).stream().map(Component::of).toList());
+        }
+    }
+
+    private record Component(SerializableString name, SerializableString kebab, Accessor accessor) {
+        static Component of(Accessor accessor) {
+            return new Component(
+                    new SerializedString(accessor.name()),
+                    new SerializedString(Kind.kebab(accessor.name())),
+                    accessor);
+        }
+    }
+}

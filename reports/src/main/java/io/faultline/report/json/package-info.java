@@ -1,0 +1,2 @@
+/// Writes JSON: the conventions that all result files share.
+package io.faultline.report.json;

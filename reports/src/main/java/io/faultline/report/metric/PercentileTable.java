@@ -1,0 +1,134 @@
+package io.faultline.report.metric;
+
+import org.HdrHistogram.Histogram;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Tables of percentiles in milliseconds, as HdrHistogram prints them. For each, the library looks
+/// five times at all values that it could tell from each other; this looks at the samples, once.
+public final class PercentileTable {
+
+    private static final int STEPS_PER_HALVING = 5;
+    private static final double ALL = 100;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    /// Up to here a double has a time in milliseconds to the nanosecond.
+    private static final long MOST_EXACT = 1_000_000_000_000_000L;
+
+    /// Knows which values it would not tell from each other. Nothing is recorded in it.
+    private static final Histogram VALUES = new Histogram(3);
+
+    private static final int SUB_BUCKETS = 2048;
+    private static final int SUB_BUCKET_BITS = 11;
+
+    /// Those at which lines are due. They are the same for all distributions, as far as these go.
+    private final List<Level> levels = new ArrayList<>(List.of(Level.of(0)));
+
+    /// @param percent so many of the samples are not larger
+    /// @param share the same as it is printed
+    /// @param tail of how many samples one is larger, as it is printed
+    private record Level(double percent, String share, String tail) {
+
+        static Level of(double percent) {
+            double share = percent / ALL;
+            return new Level(
+                    percent,
+                    String.format(Locale.US, " %2.12f ", share),
+                    String.format(Locale.US, " %14.2f\n", 1 / (1 - share)));
+        }
+
+        /// The steps become half as large whenever half of the rest is left.
+        Level next() {
+            long halvings = (long) (Math.log(ALL / (ALL - percent)) / Math.log(2)) + 1;
+            return of(percent + ALL / (STEPS_PER_HALVING * (long) Math.pow(2, halvings)));
+        }
+    }
+
+    /// So many samples are at a value, as far as the library tells values from each other.
+    private record Count(long value, long count) {}
+
+    /// The table of some samples; there must be one at least.
+    public String of(Samples samples) {
+        var counts = new ArrayList<Count>();
+        samples.forEach((nanos, count) -> {
+            long value = VALUES.highestEquivalentValue(nanos);
+            boolean isKnown = !counts.isEmpty() && counts.getLast().value == value;
+            counts.add(new Count(value, isKnown ? counts.removeLast().count + count : count));
+        });
+        var table = new StringBuilder();
+        table.append("       Value     Percentile TotalCount 1/(1-Percentile)\n\n");
+        lines(counts, samples.count(), table);
+        double mean = 0;
+        for (var it : counts) {
+            mean += VALUES.medianEquivalentValue(it.value) * (double) it.count;
+        }
+        mean /= samples.count();
+        double squares = 0;
+        for (var it : counts) {
+            double deviation = VALUES.medianEquivalentValue(it.value) - mean;
+            squares += deviation * deviation * it.count;
+        }
+        long most = counts.getLast().value;
+        return table.append(
+                        String.format(
+                                Locale.US,
+                                "#[Mean    = %12.3f, StdDeviation   = %12.3f]\n",
+                                mean / NANOS_PER_MILLI,
+                                Math.sqrt(squares / samples.count()) / NANOS_PER_MILLI))
+                .append("#[Max     = ")
+                .append(padded(12, millis(most)))
+                .append(", Total count    = ")
+                .append(padded(12, Long.toString(samples.count())))
+                .append("]\n#[Buckets = ")
+                .append(padded(12, Integer.toString(buckets(most))))
+                .append(", SubBuckets     = ")
+                .append(padded(12, Integer.toString(SUB_BUCKETS)))
+                .append("]\n")
+                .toString();
+    }
+
+    private void lines(List<Count> counts, long all, StringBuilder table) {
+        int due = 0;
+        long count = 0;
+        for (var it : counts) {
+            count += it.count;
+            while (ALL * count / all >= level(due).percent) {
+                var begin = padded(12, millis(it.value));
+                var counted = padded(10, Long.toString(count));
+                var level = level(due++);
+                table.append(begin).append(level.share).append(counted).append(level.tail);
+                if (count == all) {
+                    table.append(begin).append(" 1.000000000000 ").append(counted).append('\n');
+                    return;
+                }
+            }
+        }
+    }
+
+    private Level level(int index) {
+        if (index == levels.size()) {
+            levels.add(levels.getLast().next());
+        }
+        return levels.get(index);
+    }
+
+    /// How many buckets of twice the size of the one before it takes up to a value.
+    private static int buckets(long value) {
+        return Math.max(1, Long.SIZE - Long.numberOfLeadingZeros(value) - SUB_BUCKET_BITS + 1);
+    }
+
+    private static String millis(long nanos) {
+        if (nanos >= MOST_EXACT) {
+            return String.format(Locale.US, "%.3f", nanos / NANOS_PER_MILLI);
+        }
+        long micros = (nanos + 500) / 1000;
+        var rest = Long.toString(1000 + micros % 1000);
+        return micros / 1000 + "." + rest.substring(1);
+    }
+
+    private static String padded(int width, String text) {
+        return " ".repeat(Math.max(0, width - text.length())) + text;
+    }
+}

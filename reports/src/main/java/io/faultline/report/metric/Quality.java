@@ -1,0 +1,212 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionPlaced;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.report.course.Course;
+
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// How well one controller judges one partition, or several: the measures of Chen, Toueg &
+/// Aguilera, _On the quality of service of failure detectors_, 2002, with the spans that the
+/// beginning of a fault or the end of the run cut short.
+public final class Quality {
+
+    /// From the beginning of a fault to the suspicion that stands: T_D.
+    private final Spells detection = new Spells();
+
+    /// From a mistake to its correction: T_M.
+    private final Spells mistakes = new Spells();
+
+    private long up;
+    private long trusted;
+    private int begun;
+
+    /// How the coordinator whom a trace shows judges each partition.
+    ///
+    /// @param end when the run ended, in nanoseconds
+    public static SortedMap<PartitionId, Quality> of(Trace trace, long end) {
+        var pairs = new TreeMap<PartitionId, Pair>();
+        var course = new Course(trace);
+        var truth = course.truth();
+        course.on(PartitionPlaced.class)
+                .then((at, it) -> pairs.put(it.partition(), new Pair(at.time().nanos())));
+        course.on(PartitionDown.class)
+                .then((at, it) -> pair(pairs, it.partition()).down(at.time().nanos()));
+        course.on(PartitionUp.class)
+                .then((at, it) -> pair(pairs, it.partition()).up(at.time().nanos()));
+        course.on(StatusChanged.class)
+                .then((at, change) -> {
+                    long now = at.time().nanos();
+                    pair(pairs, change.partition())
+                            .believed(change, now, truth.onset(change).orElse(now));
+                });
+        course.read();
+        var qualities = new TreeMap<PartitionId, Quality>();
+        pairs.forEach((partition, pair) -> qualities.put(partition, pair.over(end)));
+        return qualities;
+    }
+
+    private static Pair pair(SortedMap<PartitionId, Pair> pairs, PartitionId partition) {
+        return pairs.computeIfAbsent(partition, _ -> new Pair(0));
+    }
+
+    /// Of several pairs together.
+    public static Quality merge(Collection<Quality> parts) {
+        var all = new Quality();
+        for (var part : parts) {
+            all.detection.add(part.detection);
+            all.mistakes.add(part.mistakes);
+            all.up += part.up;
+            all.trusted += part.trusted;
+            all.begun += part.begun;
+        }
+        return all;
+    }
+
+    public Spells detection() {
+        return detection;
+    }
+
+    public Spells mistakes() {
+        return mistakes;
+    }
+
+    /// Whether there was a fault or a suspicion.
+    public boolean hasChanged() {
+        return begun > 0 || trusted < up || detection.count() + detection.cut() > 0;
+    }
+
+    /// How many mistakes there were.
+    public int begun() {
+        return begun;
+    }
+
+    /// For how long partitions were up, in nanoseconds.
+    public long up() {
+        return up;
+    }
+
+    /// The share of that time in which they were taken to be healthy: P_A.
+    public double accuracy() {
+        return up == 0 ? 1 : (double) trusted / up;
+    }
+
+    /// How often there were mistakes while partitions were up: λ_M.
+    public Frequency rate() {
+        return new Frequency(begun, up / 1000);
+    }
+
+    /// One controller and one partition, while the run goes on.
+    private static final class Pair {
+
+        private static final long NEVER = -1;
+
+        private final Quality quality = new Quality();
+        private long since;
+        private boolean isDown;
+        private boolean isSuspected;
+        private long onset = NEVER;
+        private long detected = NEVER;
+        private long mistaken = NEVER;
+
+        Pair(long since) {
+            this.since = since;
+        }
+
+        private void pass(long now) {
+            if (!isDown) {
+                quality.up += now - since;
+                quality.trusted += isSuspected ? 0 : now - since;
+            }
+            since = now;
+        }
+
+        void down(long now) {
+            pass(now);
+            if (isDown) {
+                return;
+            }
+            isDown = true;
+            if (mistaken != NEVER) {
+                quality.mistakes.cut(now - mistaken);
+                mistaken = NEVER;
+            }
+            onset = now;
+            detected = isSuspected ? 0 : NEVER;
+        }
+
+        void up(long now) {
+            pass(now);
+            settle(now);
+            isDown = false;
+        }
+
+        private void settle(long now) {
+            if (onset != NEVER) {
+                if (detected == NEVER) {
+                    quality.detection.cut(now - onset);
+                } else {
+                    quality.detection.whole(detected);
+                }
+                onset = NEVER;
+                detected = NEVER;
+            }
+        }
+
+        /// @param began when that began which the change is about; now if it is a mistake
+        void believed(StatusChanged change, long now, long began) {
+            pass(now);
+            isSuspected = change.to() != PartitionStatus.HEALTHY;
+            switch (change.to()) {
+                case SUSPECTED -> suspected(now, began);
+                case FAILED -> {}
+                case HEALTHY -> trusted(change, now);
+            }
+        }
+
+        private void suspected(long now, long began) {
+            if (isDown) {
+                detected = now - onset;
+            } else if (began < now) {
+                // The script plays a fault.
+                onset = began;
+                detected = now - began;
+            } else {
+                mistaken = now;
+                quality.begun++;
+            }
+        }
+
+        private void trusted(StatusChanged change, long now) {
+            if (mistaken != NEVER) {
+                quality.mistakes.whole(now - mistaken);
+                mistaken = NEVER;
+            } else if (!isDown) {
+                settle(now);
+            } else if (change.reason() == StatusReason.RECOVERED
+                    || change.reason() == StatusReason.OPERATOR) {
+                settle(now);
+                onset = now;
+            } else {
+                detected = NEVER;
+            }
+        }
+
+        Quality over(long end) {
+            pass(end);
+            settle(end);
+            if (mistaken != NEVER) {
+                quality.mistakes.cut(end - mistaken);
+            }
+            return quality;
+        }
+    }
+}

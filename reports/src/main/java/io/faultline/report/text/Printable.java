@@ -1,0 +1,42 @@
+package io.faultline.report.text;
+
+import java.util.regex.Pattern;
+
+/// Makes text from a program safe to show in a terminal.
+public final class Printable {
+
+    /// Select Graphic Rendition (ECMA-48, 8.3.117): the colours of a log line.
+    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;:]*m");
+
+    private Printable() {}
+
+    /// The text on one line, without colours, and with every other control character but the tab
+    /// written as a Java escape.
+    public static String of(String text) {
+        if (isPrintable(text)) {
+            return text;
+        }
+        var shown = new StringBuilder();
+        for (char c : COLOUR.matcher(text).replaceAll("").stripTrailing().toCharArray()) {
+            switch (c) {
+                case '\n' -> shown.append("\\n");
+                case '\r' -> shown.append("\\r");
+                default -> shown.append(isControl(c) ? "\\u%04x".formatted((int) c) : c);
+            }
+        }
+        return shown.toString();
+    }
+
+    private static boolean isPrintable(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (isControl(text.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isControl(char c) {
+        return c != '\t' && Character.isISOControl(c);
+    }
+}

@@ -1,0 +1,48 @@
+package io.faultline.report.text;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The words of a command, as a POSIX shell reads them.
+public final class ShellWords {
+
+    private static final String PLAIN = "[A-Za-z0-9_./=:,%+-]+";
+
+    private ShellWords() {}
+
+    /// A word that a shell reads back as it is, whatever is in it.
+    public static String quoted(String word) {
+        return word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /// The words of a command that is made of such.
+    public static List<String> of(String command) {
+        var words = new ArrayList<String>();
+        var word = new StringBuilder();
+        boolean inWord = false;
+        boolean inQuotes = false;
+        for (int i = 0; i < command.length(); i++) {
+            char next = command.charAt(i);
+            if (next == '\'') {
+                inQuotes = !inQuotes;
+                inWord = true;
+            } else if (next == '\\' && !inQuotes && i + 1 < command.length()) {
+                word.append(command.charAt(++i));
+                inWord = true;
+            } else if (next == ' ' && !inQuotes) {
+                if (inWord) {
+                    words.add(word.toString());
+                }
+                word.setLength(0);
+                inWord = false;
+            } else {
+                word.append(next);
+                inWord = true;
+            }
+        }
+        if (inWord) {
+            words.add(word.toString());
+        }
+        return words;
+    }
+}

@@ -1,0 +1,50 @@
+package io.faultline.report.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// What is quoted is read back as it was, by us and by a shell.
+class ShellWordsTest {
+
+    private static final List<String> WORDS =
+            List.of(
+                    "three-regions",
+                    "",
+                    "a b",
+                    "it's",
+                    "''",
+                    "$HOME",
+                    "`id`; echo \"no\" \\",
+                    "~/x*",
+                    "Zürich\ttwo\nlines");
+
+    private final String command =
+            WORDS.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
+
+    @Test
+    void aCommandHasTheWordsThatItIsMadeOf() {
+        assertThat(ShellWords.of(command)).isEqualTo(WORDS);
+        assertThat(ShellWords.of("  run  x ")).containsExactly("run", "x");
+    }
+
+    @Test
+    void aShellReadsTheSame() throws IOException {
+        var shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + command).start();
+        try (var out = shell.getInputStream()) {
+            assertThat(new String(out.readAllBytes(), StandardCharsets.UTF_8))
+                    .isEqualTo(String.join("\0", WORDS) + "\0");
+        }
+    }
+
+    @Test
+    void whatNeedsNoQuotesHasNone() {
+        assertThat(ShellWords.quoted("protocol.detector.suspect=3s"))
+                .isEqualTo("protocol.detector.suspect=3s");
+    }
+}

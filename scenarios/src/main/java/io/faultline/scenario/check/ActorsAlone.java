@@ -1,0 +1,115 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.Protocol;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.FormerDefaults;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.format.Binder;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.FormatVersion;
+import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.Own;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.Yaml.Mapping;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What cannot be asked of a system without partitions, which consists of the user's actors alone:
+/// whatever is said of partitions would hold there, and prove nothing.
+public record ActorsAlone(Bindings bindings, Problems problems) {
+
+    private static final List<String> EXPECTED =
+            List.of(
+                    "expect.always[",
+                    "expect.breaks[",
+                    "expect.tolerates[",
+                    "expect.never[",
+                    "expect.sometimes[",
+                    "expect.eventually[");
+
+    /// Names that say something of any system.
+    private static final Set<String> OF_ALL =
+            Set.of(
+                    "time-monotone",
+                    "message-lost",
+                    "linearizable",
+                    "no-acknowledged-write-lost",
+                    "programs-up");
+
+    void check() {
+        if (bindings.at("topology.partitions", Integer.class).map(Binding::value).orElse(1) != 0) {
+            return;
+        }
+        bindings.at("workload", Object.class).ifPresent(it -> refuse("workload", it.place()));
+        bindings.at("protocol", Protocol.class).ifPresent(it -> checkParts(it.value()));
+        for (var name : bindings.all(String.class)) {
+            boolean isExpected = EXPECTED.stream().anyMatch(name.path()::startsWith);
+            boolean isMetric =
+                    name.path().startsWith("thresholds.")
+                            && name.path().endsWith("#key")
+                            && !isMeasured(name.value());
+            if ((isExpected || isMetric)
+                    && !OF_ALL.contains(name.value())
+                    && !isOfPrograms(name.value())
+                    && !Own.isMeant(name.value())) {
+                refuse(name.value(), name.place());
+            }
+        }
+    }
+
+    private boolean isOfPrograms(String name) {
+        return name.equals(Judge.ANYTHING)
+                ? bindings.at("programs", Programs.class).isPresent()
+                : Arrays.stream(Occurrence.values())
+                        .anyMatch(it -> it.isOfPrograms() && it.label().equals(name));
+    }
+
+    /// Whatever differs from its default was meant to do something.
+    private void checkParts(Protocol protocol) {
+        for (var part : Unbinder.tree(protocol).entries()) {
+            if (!part.name().equals("actors")
+                    && Standard.PROTOCOLS.stream()
+                            .map(standard -> standard.get(part.name()))
+                            .noneMatch(Optional.of(part.value())::equals)) {
+                bindings.at("protocol." + part.name(), Object.class)
+                        .ifPresent(it -> refuse(part.name(), it.place()));
+            }
+        }
+    }
+
+    /// Whether a metric says something of any system.
+    public static boolean isMeasured(String metric) {
+        return metric.startsWith("message");
+    }
+
+    private void refuse(String what, Place place) {
+        problems.add(
+                place,
+                "'%s' is about partitions, and there are none; leave it out, or give topology.partitions"
+                        .formatted(what));
+    }
+
+    /// What each version of the format means by a protocol of which nothing is said. One that is
+    /// written out is of the newest version, with what it meant. Few scenarios are compared with
+    /// it.
+    private static final class Standard {
+        static final List<Mapping> PROTOCOLS =
+                FormerDefaults.VERSIONS.stream().map(Standard::of).toList();
+
+        private static Mapping of(FormatVersion version) {
+            var problems = new Problems();
+            var nothing = new Mapping(Place.whole(""), List.of());
+            return Unbinder.tree(
+                    new Binder(problems, Inputs.none(problems), version)
+                            .bind(Protocol.class, nothing, "protocol")
+                            .orElseThrow());
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.cluster.Topology;
+import io.faultline.report.goal.OwnGoal;
+import io.faultline.report.invariant.OwnInvariant;
+import io.faultline.report.metric.Metric;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Own;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What the checks of a scenario have in common: they look at what has been understood, even if it
+/// is not everything, and add what is wrong to the problems of the file.
+abstract class Checks {
+
+    static final String COORDINATOR = Topology.COORDINATOR.name();
+
+    /// What may be a class that is no part of this program.
+    private static final Map<String, Class<?>> OWN =
+            Map.of(
+                    "goal", OwnGoal.class,
+                    "metric", Metric.class,
+                    "invariant", OwnInvariant.class,
+                    "promise", OwnInvariant.class);
+
+    final Bindings bindings;
+    final Problems problems;
+
+    Checks(Bindings bindings, Problems problems) {
+        this.bindings = bindings;
+        this.problems = problems;
+    }
+
+    abstract void check();
+
+    List<Binding<String>> below(String path) {
+        return bindings.all(String.class).stream()
+                .filter(found -> found.path().startsWith(path))
+                .toList();
+    }
+
+    int size(String path) {
+        return bindings.at(path, Integer.class).map(Binding::value).orElse(0);
+    }
+
+    List<String> handlers() {
+        return below("protocol.handlers.").stream()
+                .filter(name -> name.path().endsWith("#key"))
+                .map(Binding::value)
+                .toList();
+    }
+
+    boolean hasPrograms() {
+        return bindings.at("programs", Programs.class).isPresent();
+    }
+
+    static String range(String letter, int size) {
+        return size == 1 ? letter + "0" : letter + "0 … " + letter + (size - 1);
+    }
+
+    void unknown(String what, Binding<?> found, String known, Collection<String> near) {
+        var name = found.value().toString();
+        problems.add(
+                found.place(),
+                () ->
+                        "unknown %s '%s'; known: %s%s"
+                                .formatted(what, name, known, Names.hint(name, near)));
+    }
+
+    void checkName(String what, String name, Place place, Set<String> known) {
+        var family = OWN.get(what);
+        if (!known.isEmpty() && family != null && Own.isMeant(name)) {
+            try {
+                Own.named(family, name);
+            } catch (IllegalArgumentException e) {
+                problems.add(place, e.getMessage());
+            }
+        } else if (!known.isEmpty() && !known.contains(name)) {
+            var sorted = known.stream().sorted().toList();
+            problems.add(
+                    place, "unknown %s '%s'%s".formatted(what, name, Names.known(name, sorted)));
+        }
+    }
+
+    static boolean isThere(Class<?> family, String own) {
+        try {
+            Own.named(family, own);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

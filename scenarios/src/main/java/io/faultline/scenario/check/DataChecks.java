@@ -1,0 +1,172 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.Protocol;
+import io.faultline.model.cluster.BucketSettings;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.migration.Migration;
+import io.faultline.model.observation.BucketObserved;
+import io.faultline.model.recovery.Failover;
+import io.faultline.model.recovery.Scope;
+import io.faultline.model.recovery.Whole;
+import io.faultline.model.replication.Replication;
+import io.faultline.model.script.Migrate;
+import io.faultline.model.script.ReadKey;
+import io.faultline.model.script.WriteKey;
+import io.faultline.report.goal.Need;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Pattern;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Whether the buckets and keys that a scenario asks for are there, and cared for in one way.
+final class DataChecks extends Checks {
+
+    /// How long a replica may be missing by default.
+    private static final Duration REBUILT_AFTER = Duration.ofMinutes(1);
+
+    DataChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        checkBuckets();
+        checkMigration();
+        checkScope();
+        checkFailover();
+        checkReplication();
+    }
+
+    /// Buckets are named by their numbers, where there are any.
+    private void checkBuckets() {
+        var buckets = bindings.at("topology", Topology.class).map(it -> it.value().buckets());
+        for (Binding<?> found : bindings.all(Pattern.class)) {
+            if (buckets.isPresent()
+                    && found.value() instanceof Pattern<?> pattern
+                    && BucketObserved.class.isAssignableFrom(pattern.kind())) {
+                int count = buckets.get().map(BucketSettings::count).orElse(0);
+                if (count == 0) {
+                    problems.add(
+                            found.place(), "'%s' needs %s".formatted(pattern.name(), Need.BUCKETS));
+                } else if (pattern.values().get("bucket") instanceof Integer number
+                        && (number < 0 || number >= count)) {
+                    problems.add(
+                            found.place(),
+                            "unknown bucket %s; known: %s".formatted(number, range("", count)));
+                }
+            }
+        }
+    }
+
+    /// Partitions hand over what there is, and only if they do so at all.
+    private void checkMigration() {
+        var topology = bindings.at("topology", Topology.class);
+        if (topology.isEmpty()) {
+            return;
+        }
+        var migration = bindings.at("protocol.migration", Migration.class);
+        int count = topology.get().value().buckets().map(BucketSettings::count).orElse(0);
+        if (migration.isPresent() && count == 0) {
+            problems.add(
+                    migration.get().place(),
+                    "partitions have no buckets that they could hand over; give topology.buckets");
+            return;
+        }
+        if (migration.isPresent()) {
+            checkReplicas();
+        }
+        for (var asked : bindings.all(Migrate.class)) {
+            if (migration.isEmpty()) {
+                problems.add(
+                        asked.place(),
+                        "partitions do not hand buckets over by themselves; give"
+                                + " protocol.migration");
+            } else if (asked.value().bucket() >= count) {
+                problems.add(
+                        asked.place(),
+                        "unknown bucket %s; known: %s"
+                                .formatted(asked.value().bucket(), range("", count)));
+            }
+        }
+    }
+
+    /// What is said of replicas for a controller that there is no longer. What a written scenario
+    /// says by default is fine.
+    private void checkReplicas() {
+        for (var name : List.of("lag", "rebuildAfter")) {
+            bindings.at("topology.buckets." + name, Duration.class)
+                    .filter(found -> name.equals("lag") || !found.value().equals(REBUILT_AFTER))
+                    .ifPresent(found ->
+                            problems.add(
+                                    found.place(),
+                                    "with protocol.migration, replicas neither take over from an"
+                                            + " owner nor are made again, so '%s' has no effect;"
+                                                    .formatted(name)
+                                            + " leave one of the two out"));
+        }
+    }
+
+    /// Buckets come back as a whole.
+    private void checkScope() {
+        var topology = bindings.at("topology", Topology.class);
+        bindings.at("protocol.recovery.scope", Scope.class)
+                .filter(scope -> !(scope.value() instanceof Whole))
+                .filter(_ -> topology.flatMap(it -> it.value().buckets()).isPresent())
+                .ifPresent(scope ->
+                        problems.add(
+                                scope.place(),
+                                "buckets come back as a whole; leave scope or topology.buckets"
+                                        + " out"));
+    }
+
+    /// Standbys are those that have replicas.
+    private void checkFailover() {
+        var failover = bindings.at("protocol.recovery.strategy", Failover.class);
+        var topology = bindings.at("topology", Topology.class);
+        if (failover.isPresent() && topology.isPresent()) {
+            int replicas = topology.get().value().buckets().map(BucketSettings::replicas).orElse(0);
+            if (replicas == 0) {
+                problems.add(
+                        failover.get().place(),
+                        "no partition has a standby that could take over; give topology.buckets"
+                                + " with replicas");
+            }
+        }
+    }
+
+    /// Clients write and read the keys that there are.
+    private void checkReplication() {
+        var topology = bindings.at("topology", Topology.class);
+        if (topology.isEmpty() || bindings.at("protocol", Protocol.class).isEmpty()) {
+            return;
+        }
+        var replication = bindings.at("protocol.replication", Replication.class);
+        int nodes = topology.get().value().nodeIds().size();
+        if (replication.filter(it -> it.value().factor() > nodes).isPresent()) {
+            problems.add(
+                    replication.get().place(),
+                    "a key has %s replicas, each on another node, but there are %s nodes"
+                            .formatted(replication.get().value().factor(), nodes));
+        }
+        bindings.all(WriteKey.class)
+                .forEach(asked -> checkKey(replication, asked.value().key(), asked.place()));
+        bindings.all(ReadKey.class)
+                .forEach(asked -> checkKey(replication, asked.value().key(), asked.place()));
+    }
+
+    private void checkKey(Optional<Binding<Replication>> replication, int key, Place place) {
+        if (replication.isEmpty()) {
+            problems.add(place, "there are no keys; give protocol.replication");
+        } else if (key >= replication.get().value().keys()) {
+            problems.add(
+                    place,
+                    "unknown key %s; known: %s"
+                            .formatted(key, range("", replication.get().value().keys())));
+        }
+    }
+}

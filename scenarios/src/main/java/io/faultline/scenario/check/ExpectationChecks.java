@@ -1,0 +1,181 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.barrier.BarrierSettings;
+import io.faultline.model.cluster.BucketSettings;
+import io.faultline.model.observation.Observed;
+import io.faultline.model.workload.Workload;
+import io.faultline.report.goal.Goal;
+import io.faultline.report.goal.Need;
+import io.faultline.report.goal.OwnGoal;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Own;
+import io.faultline.scenario.format.Pattern;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Whether what a scenario expects has a name that is known, and can be seen in its runs.
+final class ExpectationChecks extends Checks {
+
+    private static final Set<Class<?>> OF_MESSAGES =
+            Set.of(Observed.MessageDelivered.class, Observed.MessageDropped.class);
+
+    private final Vocabulary vocabulary;
+
+    ExpectationChecks(Bindings bindings, Vocabulary vocabulary, Problems problems) {
+        super(bindings, problems);
+        this.vocabulary = vocabulary;
+    }
+
+    @Override
+    void check() {
+        checkNames();
+        checkMessages();
+    }
+
+    private void checkNames() {
+        checkNames("invariant", "expect.always[", vocabulary.always());
+        checkPromises("expect.breaks[", Set.of());
+        checkPromises("expect.tolerates[", vocabulary.diagnoses());
+        checkNamedOnce();
+        checkNames("verdict", "expect.never[", vocabulary.never());
+        checkNames("milestone", "expect.sometimes[", vocabulary.sometimes());
+        checkNames("goal", "expect.eventually[", vocabulary.eventually());
+        checkNeeds();
+        checkThreads();
+    }
+
+    /// Only programs have threads that can fail.
+    private void checkThreads() {
+        if (hasPrograms() || !below("protocol.actors.").isEmpty()) {
+            return;
+        }
+        for (var name : below("expect.")) {
+            if (Arrays.stream(Occurrence.values())
+                    .anyMatch(it -> it.isOfPrograms() && it.label().equals(name.value()))) {
+                problems.add(name.place(), "'%s' needs programs".formatted(name.value()));
+            }
+        }
+    }
+
+    private void checkNames(String what, String path, Set<String> known) {
+        for (var name : below(path)) {
+            checkName(what, name.value(), name.place(), known);
+        }
+    }
+
+    /// What holds in every run can neither be broken nor tolerated.
+    ///
+    /// @param others what else may be named
+    private void checkPromises(String path, Set<String> others) {
+        for (var name : below(path)) {
+            if (others.contains(name.value())) {
+                continue;
+            }
+            boolean isLaw =
+                    vocabulary.always().contains(name.value())
+                            && !vocabulary.promises().contains(name.value());
+            if (isLaw) {
+                problems.add(
+                        name.place(),
+                        "'%s' holds in every run, so none may break it; promises: %s"
+                                .formatted(
+                                        name.value(),
+                                        Names.listed(
+                                                vocabulary.promises().stream().sorted().toList())));
+            } else {
+                checkName("promise", name.value(), name.place(), vocabulary.promises());
+            }
+        }
+    }
+
+    private void checkNamedOnce() {
+        var named = new HashMap<String, String>();
+        for (var key : List.of("always", "breaks", "tolerates")) {
+            for (var name : below("expect." + key + "[")) {
+                var before = named.putIfAbsent(name.value(), key);
+                if (before != null && !before.equals(key)) {
+                    problems.add(
+                            name.place(),
+                            "'%s' stands in %s already; a run keeps it, breaks it, or may do either"
+                                    .formatted(name.value(), before));
+                }
+            }
+        }
+    }
+
+    /// What a goal is about must be there.
+    private void checkNeeds() {
+        for (var name : below("expect.eventually[")) {
+            goal(name.value())
+                    .flatMap(Goal::need)
+                    .filter(need -> !isThere(need))
+                    .ifPresent(need ->
+                            problems.add(
+                                    name.place(), "'%s' needs %s".formatted(name.value(), need)));
+        }
+    }
+
+    private Optional<Goal> goal(String name) {
+        if (Own.isMeant(name) && !vocabulary.eventually().isEmpty()) {
+            return isThere(OwnGoal.class, name)
+                    ? Optional.of(Own.named(OwnGoal.class, name))
+                    : Optional.empty();
+        }
+        return Goal.all().stream().filter(goal -> goal.name().equals(name)).findFirst();
+    }
+
+    private boolean isThere(Need need) {
+        return switch (need) {
+            case HANDLERS -> handlers().size() > 1;
+            case BARRIER -> bindings.at("protocol.barrier", BarrierSettings.class).isPresent();
+            case WORKLOAD -> bindings.at("workload", Workload.class).isPresent();
+            case BUCKETS -> bindings.at("topology.buckets", BucketSettings.class).isPresent();
+            case PROGRAMS -> hasPrograms();
+        };
+    }
+
+    /// What is not observed can be asked for in vain, and its absence be taken for good news.
+    private void checkMessages() {
+        boolean observed =
+                bindings.at("observe.messages", Boolean.class).map(Binding::value).orElse(true);
+        if (observed) {
+            return;
+        }
+        for (Binding<?> found : bindings.all(Pattern.class)) {
+            if (found.value() instanceof Pattern<?> pattern
+                    && OF_MESSAGES.contains(pattern.kind())) {
+                unobserved(pattern.name(), found.place());
+            }
+        }
+        for (var key : List.of("expect.never[", "expect.sometimes[")) {
+            below(key).stream()
+                    .filter(name -> name.value().equals(Occurrence.MESSAGE_LOST.label()))
+                    .forEach(name -> unobserved(name.value(), name.place()));
+        }
+        for (var metric : below("thresholds.")) {
+            var name = metric.value().replaceFirst("\\{.*", "").strip();
+            if (metric.path().endsWith("#key")
+                    && vocabulary.metrics().contains(name)
+                    && vocabulary.tags().apply(name).containsKey("message")) {
+                unobserved(name, metric.place());
+            }
+        }
+    }
+
+    private void unobserved(String what, Place place) {
+        problems.add(
+                place,
+                "'%s' needs messages to be observed, but observe.messages is false"
+                        .formatted(what));
+    }
+}

@@ -1,0 +1,187 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.Part;
+import io.faultline.model.Protocol;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.detector.FailureDetector;
+import io.faultline.model.detector.Views;
+import io.faultline.model.detector.watch.Coordinator;
+import io.faultline.model.detector.watch.FullMesh;
+import io.faultline.model.detector.watch.Majority;
+import io.faultline.model.detector.watch.Ring;
+import io.faultline.model.detector.watch.Watch;
+import io.faultline.model.leadership.Fixed;
+import io.faultline.model.leadership.Leadership;
+import io.faultline.model.leadership.ViewOrder;
+import io.faultline.model.member.AsNew;
+import io.faultline.model.member.MemberLease;
+import io.faultline.model.observation.MemberObserved.Reaction;
+import io.faultline.model.peer.Peers;
+import io.faultline.model.script.Action;
+import io.faultline.model.script.ChangeView;
+import io.faultline.model.script.Incident;
+import io.faultline.model.script.Propose;
+import io.faultline.model.script.Register;
+import io.faultline.model.script.Strike;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Whether the parts of a protocol fit together: watchers, leadership, views, handlers and peers.
+final class ProtocolChecks extends Checks {
+
+    ProtocolChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        checkHandlers();
+        checkWatchers();
+        checkLeadership();
+        checkViews();
+        checkPeers();
+    }
+
+    private void checkHandlers() {
+        var handlers = handlers();
+        for (var name : below("script[")) {
+            if (name.path().matches("script\\[\\d+]\\.(suspect|confirm)\\.by")
+                    && !handlers.contains(name.value())) {
+                unknown("handler", name, Names.listed(handlers), handlers);
+            }
+        }
+    }
+
+    /// No partition watches itself, so there is one watcher fewer than partitions at most.
+    private void checkWatchers() {
+        int partitions = size("topology.partitions");
+        if (partitions < 1) {
+            return;
+        }
+        for (var ring : bindings.all(Ring.class)) {
+            checkWatchers(ring, "neighbours", ring.value().neighbours(), partitions);
+        }
+        for (var mesh : bindings.all(FullMesh.class)) {
+            checkWatchers(mesh, "accusers", mesh.value().accusers(), partitions);
+        }
+        for (var majority : bindings.all(Majority.class)) {
+            if (majority.value().accusers(partitions) >= partitions) {
+                problems.add(
+                        majority.place(),
+                        "a majority accuses no partition among fewer than three, but there"
+                                + " are "
+                                + partitions);
+            }
+        }
+    }
+
+    private void checkWatchers(Binding<?> watch, String key, int value, int partitions) {
+        if (value >= partitions) {
+            problems.add(
+                    bindings.at(watch.path() + "." + key, Integer.class)
+                            .map(Binding::place)
+                            .orElse(watch.place()),
+                    "%s must be less than the number of partitions, %s, but was %s"
+                            .formatted(key, partitions, value));
+        }
+    }
+
+    /// Some parts of a protocol live beside the coordinator, and stay there.
+    private void checkLeadership() {
+        var leadership = bindings.at("protocol.leadership", Leadership.class);
+        if (leadership.isEmpty() || leadership.get().value() instanceof Fixed) {
+            return;
+        }
+        for (var part : List.of("barrier", "balancer", "ghosts", "monitor", "dependencies")) {
+            bindings.at("protocol." + part, Part.class)
+                    .ifPresent(found -> needsCoordinator(part, found.place()));
+        }
+        bindings.at("protocol.members.declaredFailed", Reaction.class)
+                .ifPresent(found -> needsCoordinator("declaredFailed", found.place()));
+        bindings.at("protocol.members.leaseOver", MemberLease.class)
+                .ifPresent(found -> needsCoordinator("leaseOver", found.place()));
+        bindings.at("protocol.members.returns", AsNew.class)
+                .ifPresent(found -> needsCoordinator("as-new", found.place()));
+        below("protocol.handlers.").stream()
+                .findFirst()
+                .ifPresent(found -> needsCoordinator("handlers", found.place()));
+        Stream.of("protocol.detector.watch", "protocol.detector.silence.watch")
+                .flatMap(path -> bindings.at(path, Watch.class).stream())
+                .filter(watch -> !(watch.value() instanceof Coordinator))
+                .forEach(watch -> needsCoordinator("watch", watch.place()));
+        bindings.all(NodeId.class).stream()
+                .filter(node -> node.path().startsWith("protocol.leadership."))
+                .filter(node -> node.value().equals(Topology.COORDINATOR))
+                .forEach(node ->
+                        problems.add(
+                                node.place(),
+                                "the coordinator's node is no member, and can neither lead nor"
+                                        + " vote"));
+    }
+
+    private void needsCoordinator(String part, Place place) {
+        problems.add(
+                place,
+                "'%s' needs a coordinator that stays where it is; leave it out, or have leadership: fixed"
+                        .formatted(part));
+    }
+
+    /// A protocol that goes by views needs a detector that finds them, and leadership by views
+    /// needs what the script asks of it.
+    private void checkViews() {
+        var views =
+                bindings.at("protocol.detector", FailureDetector.class)
+                        .filter(found -> found.value() instanceof Views);
+        var order =
+                bindings.at("protocol.leadership", Leadership.class)
+                        .filter(found -> found.value() instanceof ViewOrder);
+        if (views.isEmpty()) {
+            order.ifPresent(found -> needs("view-order", "detector: views", found.place()));
+        }
+        var leadership = order.map(found -> (ViewOrder) found.value());
+        var registry = leadership.flatMap(ViewOrder::registry);
+        var committee = leadership.flatMap(ViewOrder::committee);
+        for (var action : bindings.all(Action.class)) {
+            switch (action.value()) {
+                case ChangeView _ when views.isEmpty() ->
+                        needs("change-view", "detector: views", action.place());
+                case Register _ when registry.isEmpty() ->
+                        needs(
+                                "register",
+                                "leadership: { kind: view-order, registry: {} }",
+                                action.place());
+                case Propose _ when committee.isEmpty() ->
+                        needs(
+                                "propose",
+                                "leadership: { kind: view-order, committee: {} }",
+                                action.place());
+                default -> {}
+            }
+        }
+    }
+
+    private void needs(String what, String setting, Place place) {
+        problems.add(place, "'%s' needs %s in protocol".formatted(what, setting));
+    }
+
+    /// Peers can be told only where there are any.
+    private void checkPeers() {
+        if (bindings.at("protocol", Protocol.class).isPresent()
+                && bindings.at("protocol.peers", Peers.class).isEmpty()) {
+            Stream.concat(
+                            bindings.all(Strike.class).stream(),
+                            bindings.all(Incident.class).stream())
+                    .forEach(told ->
+                            problems.add(
+                                    told.place(),
+                                    "nodes do not look after themselves; give protocol.peers"));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.faultline.scenario.check;
+
+import io.faultline.scenario.FormerDefaults;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Problems;
+
+import java.util.stream.Stream;
+
+/// Whether the parts of a scenario fit together: what one part refers to, another has to provide.
+///
+/// Works on what has been understood, even if it is not everything, so that these complaints come
+/// together with all others.
+public final class ScenarioChecks extends Checks {
+
+    private final Vocabulary vocabulary;
+
+    public ScenarioChecks(Bindings bindings, Vocabulary vocabulary, Problems problems) {
+        super(bindings, problems);
+        this.vocabulary = vocabulary;
+    }
+
+    @Override
+    public void check() {
+        checkVersion();
+        Stream.of(
+                        new TopologyChecks(bindings, problems),
+                        new ProgramChecks(bindings, problems),
+                        new ProtocolChecks(bindings, problems),
+                        new TimeChecks(bindings, problems),
+                        new ExpectationChecks(bindings, vocabulary, problems),
+                        new ThresholdChecks(bindings, vocabulary, problems),
+                        new DataChecks(bindings, problems))
+                .forEach(Checks::check);
+        new ActorsAlone(bindings, problems).check();
+    }
+
+    private void checkVersion() {
+        bindings.at("apiVersion", String.class)
+                .filter(version -> !version.value().equals(Scenario.API_VERSION))
+                .ifPresent(version ->
+                        problems.add(version.place(), FormerDefaults.unknown(version.value())));
+    }
+}

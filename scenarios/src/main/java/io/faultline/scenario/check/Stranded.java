@@ -1,0 +1,48 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.fault.Crash;
+import io.faultline.model.recovery.RecoverySettings.Starts;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.At;
+import io.faultline.scenario.Expectations;
+import io.faultline.scenario.FormerDefaults;
+import io.faultline.scenario.Scenario;
+
+import java.util.Optional;
+
+/// A crash without an end in a system in which nothing starts machines and no standby takes over
+/// for good, although the scenario expects that all is well again: a habit of `faultline/v1`, whose
+/// recoveries started them.
+public final class Stranded {
+    private Stranded() {}
+
+    /// What to say of it, if a scenario has it.
+    public static Optional<String> remark(Scenario scenario) {
+        var protocol = scenario.protocol();
+        boolean isStarted =
+                protocol.recovery().starts() != Starts.NOTHING
+                        || protocol.recovery().strategy().failover().isPresent()
+                        || protocol.members().isPresent()
+                        || protocol.healthChecks().isPresent()
+                        || !scenario.script().isEmpty();
+        return isStarted || !expectsRecovery(scenario.expect())
+                ? Optional.empty()
+                : scenario.faults().stream()
+                        .filter(planned -> planned.fault() instanceof Crash)
+                        .filter(planned -> planned.length().isEmpty())
+                        .filter(planned -> planned.schedule() instanceof At)
+                        .findFirst()
+                        .map(planned ->
+                                ("the crash at %ss has no end, and nothing starts machines here, as"
+                                     + " recoveries did in %s; give it one with 'for: 1m', or say"
+                                     + " protocol.recovery.starts: crashed")
+                                        .formatted(
+                                                planned.earliest().toMillis() / 1000.0,
+                                                FormerDefaults.V1.name()));
+    }
+
+    private static boolean expectsRecovery(Expectations expect) {
+        return expect.sometimes().contains(Occurrence.RECOVERY_COMPLETED.label())
+                || expect.eventually().stream().anyMatch(it -> it.goal().equals("all-healthy"));
+    }
+}

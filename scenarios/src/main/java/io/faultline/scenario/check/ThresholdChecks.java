@@ -1,0 +1,200 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.fault.Fault;
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Tag;
+import io.faultline.scenario.Swarm;
+import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Own;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Whether the metrics that have thresholds exist, with their tags and conditions.
+final class ThresholdChecks extends Checks {
+
+    private static final int MOST_PARTITIONS = 1_000_000;
+
+    /// What stands in the path of a condition behind that of its metric.
+    private static final String CONDITION = "\\[\\d+](\\.\\w+)?$";
+
+    private final Vocabulary vocabulary;
+
+    ThresholdChecks(Bindings bindings, Vocabulary vocabulary, Problems problems) {
+        super(bindings, problems);
+        this.vocabulary = vocabulary;
+    }
+
+    @Override
+    void check() {
+        var thresholds = below("thresholds.");
+        var conditions =
+                thresholds.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        found -> found.path().replaceFirst(CONDITION, "")));
+        for (var metric : thresholds) {
+            if (metric.path().endsWith("#key")) {
+                var name = metric.value().replaceFirst("\\{.*", "").strip();
+                checkName("metric", name, metric.place(), vocabulary.metrics());
+                boolean isThere =
+                        vocabulary.metrics().contains(name)
+                                || Own.isMeant(name) && isThere(Metric.class, name);
+                if (vocabulary.metrics().isEmpty() || isThere && checkTags(name, metric)) {
+                    checkConditions(
+                            metric.value(),
+                            conditions.getOrDefault("thresholds." + metric.value(), List.of()));
+                }
+            }
+        }
+    }
+
+    private void checkConditions(String metric, List<Binding<String>> conditions) {
+        for (var condition : conditions) {
+            try {
+                vocabulary.conditions().accept(metric, condition.value());
+            } catch (IllegalArgumentException e) {
+                problems.add(condition.place(), e.getMessage());
+            }
+        }
+    }
+
+    /// Whether what follows a metric in braces is fine.
+    private boolean checkTags(String metric, Binding<String> written) {
+        var braces = written.value().strip().substring(metric.length()).strip();
+        if (braces.isEmpty()) {
+            return true;
+        }
+        var place = written.place();
+        if (!braces.matches("\\{[^{}]*}")) {
+            problems.add(
+                    place,
+                    "cannot read '%s'; tags stand in braces, as in %s{during:chaos}"
+                            .formatted(written.value(), metric));
+            return false;
+        }
+        int before = problems.count();
+        var allowed = vocabulary.tags().apply(metric);
+        var given = new LinkedHashSet<String>();
+        for (var pair : Tag.split(braces.substring(1, braces.length() - 1))) {
+            var parts = pair.split(":", pair.strip().startsWith("region") ? 2 : -1);
+            var tag = parts[0].strip();
+            if (parts.length != 2) {
+                problems.add(
+                        place,
+                        "cannot read the tag '%s' of %s; a tag is written during:chaos"
+                                .formatted(pair.strip(), metric));
+            } else if (!allowed.containsKey(tag)) {
+                problems.add(
+                        place,
+                        "%s has no tag '%s'; it has %s%s%s"
+                                .formatted(
+                                        metric,
+                                        tag,
+                                        Names.listed(allowed.keySet()),
+                                        Set.of("during", "by").containsAll(allowed.keySet())
+                                                ? ", since it is about the system as a whole"
+                                                : "",
+                                        Names.hint(tag, allowed.keySet())));
+            } else if (!given.add(tag)) {
+                problems.add(place, "%s has the tag '%s' twice".formatted(metric, tag));
+            } else {
+                checkTag(tag, parts[1].strip(), allowed.get(tag), place);
+            }
+        }
+        return problems.count() == before;
+    }
+
+    private void checkTag(String tag, String value, List<String> choices, Place place) {
+        var known = choices.isEmpty() ? inSystem(tag) : choices;
+        if (!known.contains(value)) {
+            var shown = shown(tag, value, known);
+            problems.add(place, "unknown %s '%s'%s".formatted(tag, value, shown));
+        } else if (tag.equals("during")
+                && bindings.at("phases." + value, Duration.class)
+                        .filter(length -> length.value().isZero())
+                        .isPresent()) {
+            problems.add(
+                    place, "the phase '%s' has no length, so nothing is in it".formatted(value));
+        }
+    }
+
+    /// What a tag can be, ready to follow what it cannot. Of those that are numbered none is meant
+    /// by a number that is too large.
+    private String shown(String tag, String value, Collection<String> known) {
+        var numbered =
+                switch (tag) {
+                    case "partition" -> range("P", size("topology.partitions"));
+                    case "node" -> range("n", known.size());
+                    case "from", "to" -> range("n", known.size() - 1) + ", " + COORDINATOR;
+                    default -> "";
+                };
+        return numbered.isEmpty()
+                ? Names.known(value, known)
+                : "; known: "
+                        + numbered
+                        + (value.matches("[Pn]\\d+") ? "" : Names.hint(value, known));
+    }
+
+    /// The values of a tag that depend on the system.
+    private Collection<String> inSystem(String tag) {
+        return switch (tag) {
+            case "partition" ->
+                    IntStream.range(0, Math.min(size("topology.partitions"), MOST_PARTITIONS))
+                            .mapToObj(i -> "P" + i)
+                            .toList();
+            case "node" -> of(topology -> TopologyChecks.nodes(topology, false));
+            case "from", "to" -> of(topology -> TopologyChecks.nodes(topology, true));
+            case "region" -> of(Topology::regionNames);
+            case "zone" -> of(Topology::zoneNames);
+            case "rack" -> of(Topology::rackNames);
+            case "fault" -> faults();
+            case "handler" -> handlers();
+            case "by" -> Stream.concat(Stream.of(COORDINATOR), handlers().stream()).toList();
+            case "handlers" -> {
+                var names = handlers().stream().sorted().toList();
+                yield names.stream()
+                        .flatMap(one ->
+                                names.stream()
+                                        .filter(other -> one.compareTo(other) < 0)
+                                        .map(other -> one + "+" + other))
+                        .toList();
+            }
+            default -> throw new IllegalStateException("there are no known values of " + tag);
+        };
+    }
+
+    private List<String> of(Function<Topology, List<String>> names) {
+        return bindings.at("topology", Topology.class)
+                .map(Binding::value)
+                .map(names)
+                .orElse(List.of());
+    }
+
+    /// The kinds of the faults that may take partitions out: those that the scenario plans, and, if
+    /// a seed draws more, all that there are.
+    private List<String> faults() {
+        var drawn = bindings.at("swarm", Swarm.class).isPresent();
+        return Stream.of(
+                        bindings.all(Fault.class).stream().map(fault -> Kind.name(fault.value())),
+                        Names.kinds(Fault.class).keySet().stream().filter(_ -> drawn),
+                        Stream.of(Tag.NO_FAULT))
+                .flatMap(names -> names)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,204 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.fault.Outage;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.At;
+import io.faultline.scenario.During;
+import io.faultline.scenario.Every;
+import io.faultline.scenario.Renewal;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Span;
+import io.faultline.scenario.format.Within;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Whether what a scenario plans happens before its end, and faults before the system is to settle.
+final class TimeChecks extends Checks {
+
+    private static final int MOST_STRIKES = 1_000_000;
+
+    private static final Duration LONGEST = Duration.ofDays(20_000);
+
+    TimeChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        checkLengths();
+        checkTimes();
+    }
+
+    /// So that several of them together are less than virtual time lasts, which is 292 years.
+    private void checkLengths() {
+        for (var given : bindings.all(Duration.class)) {
+            checkLength(given.value(), given.place());
+        }
+        for (var within : bindings.all(Within.class)) {
+            within.value().limit().ifPresent(limit -> checkLength(limit, within.place()));
+        }
+    }
+
+    private void checkLength(Duration length, Place place) {
+        if (length.compareTo(LONGEST) > 0) {
+            problems.add(
+                    place,
+                    "%s is too long; the longest that can be said is %s, which is 54 years"
+                            .formatted(Durations.print(length), Durations.print(LONGEST)));
+        }
+    }
+
+    private void checkTimes() {
+        var chaos = bindings.at("phases.chaos", Duration.class);
+        var quiet = bindings.at("phases.quiet", Duration.class);
+        var verify = bindings.at("phases.verify", Duration.class);
+        if (chaos.isEmpty() || quiet.isEmpty() || verify.isEmpty()) {
+            return;
+        }
+        var settled = quiet.get().value().plus(verify.get().value());
+        var end = chaos.get().value().plus(settled);
+        checkRepeats(chaos.get().value());
+        for (var at : bindings.all(At.class)) {
+            checkTime(at.value().time(), end, at.place());
+            checkBegin(at.value().time(), chaos.get().value(), settled, at.place());
+        }
+        for (var during : bindings.all(During.class)) {
+            checkTime(during.value().span().to(), end, during.place());
+            checkBegin(during.value().span().from(), chaos.get().value(), settled, during.place());
+        }
+        checkOutages(chaos.get().value(), settled);
+        for (var within : bindings.all(Span.class)) {
+            if (within.path().matches("faults\\[\\d+]\\.within")) {
+                checkBegin(within.value().from(), chaos.get().value(), settled, within.place());
+            }
+        }
+        for (var at : bindings.all(Duration.class)) {
+            if (at.path().matches("(script|expect\\.observed)\\[\\d+]\\.at")
+                    || at.path().matches("thresholds\\..*\\.delayAbortEval")) {
+                checkTime(at.value(), end, at.place());
+            }
+        }
+        for (var between : bindings.all(Span.class)) {
+            checkTime(between.value().to(), end, between.place());
+        }
+    }
+
+    /// No outage may begin after chaos either, unless its failure trace is over before. When traces
+    /// begin that are repeated is not certain. Of those of one trace that do, the first is named.
+    private void checkOutages(Duration chaos, Duration settled) {
+        var late = new LinkedHashMap<String, List<Binding<Outage>>>();
+        for (var outage : bindings.all(Outage.class)) {
+            var path = outage.path().substring(0, outage.path().indexOf(']') + 1);
+            begin(path, outage.value())
+                    .filter(down ->
+                            down.compareTo(chaos.plus(settled)) > 0
+                                    || down.compareTo(chaos) >= 0 && settled.isPositive())
+                    .ifPresent(_ -> late.computeIfAbsent(path, _ -> new ArrayList<>()).add(outage));
+        }
+        late.forEach((path, outages) -> {
+            var first = outages.getFirst();
+            var down = begin(path, first.value()).orElseThrow();
+            var more =
+                    outages.size() == 1
+                            ? ""
+                            : "; so do %s, and 'during' in place of 'at' ends them all"
+                                    .formatted(Quantity.count(outages.size() - 1, "more outage"));
+            problems.add(
+                    first.place(),
+                    (down.compareTo(chaos.plus(settled)) > 0
+                                    ? afterTheEnd(down, chaos.plus(settled))
+                                    : afterChaos(down, chaos))
+                            + more);
+        });
+    }
+
+    /// When an outage begins, if that is certain and its trace is not over by then.
+    private Optional<Duration> begin(String path, Outage outage) {
+        return bindings.at(path + ".at", At.class)
+                .map(at -> at.value().time())
+                .or(() ->
+                        bindings.at(path + ".during", During.class)
+                                .map(during -> during.value().span())
+                                .filter(span ->
+                                        outage.down().compareTo(span.to().minus(span.from())) < 0)
+                                .map(Span::from))
+                .map(outage.down()::plus);
+    }
+
+    /// What repeats strikes at least once, if that can be said, and not without end.
+    private void checkRepeats(Duration chaos) {
+        for (var every : bindings.all(Every.class)) {
+            var window = window(every, chaos);
+            var period = every.value().period();
+            if (period.compareTo(window) >= 0) {
+                problems.add(
+                        every.place(),
+                        "every %s is never in a window of %s"
+                                .formatted(Durations.print(period), Durations.print(window)));
+            }
+            checkOften(every, window.toNanos() / (double) period.toNanos());
+        }
+        for (var renewal : bindings.all(Renewal.class)) {
+            var cycle = renewal.value().between().mean() + renewal.value().repair().mean();
+            checkOften(renewal, window(renewal, chaos).toNanos() / cycle);
+        }
+    }
+
+    /// How long a fault that repeats may strike.
+    private Duration window(Binding<?> schedule, Duration chaos) {
+        var path = schedule.path();
+        return bindings.at(path.substring(0, path.lastIndexOf('.')) + ".within", Span.class)
+                .map(Binding::value)
+                .map(within ->
+                        within.to().compareTo(chaos) < 0
+                                ? within.to().minus(within.from())
+                                : chaos.minus(within.from()))
+                .filter(Duration::isPositive)
+                .orElse(chaos);
+    }
+
+    private void checkOften(Binding<?> schedule, double times) {
+        if (times > MOST_STRIKES) {
+            problems.add(
+                    schedule.place(),
+                    String.format(
+                            Locale.ROOT,
+                            "this fault would strike %.0f times; %d is the limit",
+                            times,
+                            MOST_STRIKES));
+        }
+    }
+
+    private void checkTime(Duration time, Duration end, Place place) {
+        if (time.compareTo(end) > 0) {
+            problems.add(place, afterTheEnd(time, end));
+        }
+    }
+
+    private static String afterTheEnd(Duration time, Duration end) {
+        return "%s lies after the end of the run, which is at %s"
+                .formatted(Durations.print(time), Durations.print(end));
+    }
+
+    /// No fault may begin when the run is to settle down.
+    private void checkBegin(Duration begin, Duration chaos, Duration settled, Place place) {
+        boolean isLate = begin.compareTo(chaos) >= 0;
+        if (isLate && settled.isPositive() && begin.compareTo(chaos.plus(settled)) <= 0) {
+            problems.add(place, afterChaos(begin, chaos));
+        }
+    }
+
+    private static String afterChaos(Duration begin, Duration chaos) {
+        return "no fault may begin after chaos, which is over at %s, but this begins at %s"
+                .formatted(Durations.print(chaos), Durations.print(begin));
+    }
+}

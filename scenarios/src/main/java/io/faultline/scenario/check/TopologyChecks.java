@@ -1,0 +1,207 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.fault.Budget;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Problems;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Whether partitions, nodes, regions, zones and racks that a scenario names are there.
+final class TopologyChecks extends Checks {
+
+    TopologyChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        checkPartitions();
+        checkNodes();
+        checkRegions();
+        checkBudget();
+    }
+
+    private void checkPartitions() {
+        int partitions = size("topology.partitions");
+        if (partitions < 1) {
+            return;
+        }
+        for (var partition : bindings.all(PartitionId.class)) {
+            if (partition.value().rank() >= partitions) {
+                unknown("partition", partition, range("P", partitions), List.of());
+            }
+        }
+    }
+
+    private void checkNodes() {
+        var names = below("topology.names[");
+        if (!names.isEmpty()) {
+            checkNodes(names.stream().map(Binding::value).toList());
+            return;
+        }
+        boolean given = bindings.at("topology.nodes", Integer.class).isPresent();
+        int nodes = size(given ? "topology.nodes" : "topology.partitions");
+        if (nodes < 1) {
+            return;
+        }
+        var near = new ArrayList<String>();
+        for (int i = 0; i < Math.min(nodes, 1000); i++) {
+            near.add("n" + i);
+        }
+        near.add(COORDINATOR);
+        var said = new HashSet<String>();
+        for (var node : bindings.all(NodeId.class)) {
+            // Of the hosts of a file that are more than the nodes, one is enough.
+            boolean isHost = !node.place().note().isEmpty();
+            if (isNode(node.value().name(), nodes)) {
+                continue;
+            } else if (isHost && said.add(node.place().note())) {
+                problems.add(
+                        node.place(),
+                        "the system has only %s".formatted(Quantity.count(nodes, "node")));
+            } else if (!isHost) {
+                unknown("node", node, range("n", nodes) + ", " + COORDINATOR, near);
+            }
+        }
+    }
+
+    /// Nodes that have names of their own.
+    private void checkNodes(List<String> names) {
+        for (var node : bindings.all(NodeId.class)) {
+            if (!names.contains(node.value().name()) && !node.value().name().equals(COORDINATOR)) {
+                unknown("node", node, listed(names), names);
+            }
+        }
+    }
+
+    private static boolean isNode(String name, int nodes) {
+        if (name.equals(COORDINATOR)) {
+            return true;
+        }
+        var index = name.startsWith("n") && name.length() < 10 ? name.substring(1) : "";
+        return index.chars().allMatch(c -> c >= '0' && c <= '9')
+                && !index.isEmpty()
+                && Integer.parseInt(index) < nodes
+                && name.equals("n" + Integer.parseInt(index));
+    }
+
+    private void checkRegions() {
+        var regions = new ArrayList<String>();
+        for (var region : below("topology.regions[")) {
+            if (regions.contains(region.value())) {
+                problems.add(region.place(), "region '" + region.value() + "' is named twice");
+            }
+            regions.add(region.value());
+        }
+        var topology = bindings.at("topology", Topology.class).map(Binding::value);
+        topology.ifPresent(this::checkSelectors);
+        topology.ifPresent(this::checkCoordinator);
+        topology.ifPresent(this::checkClients);
+        var known = new LinkedHashSet<>(regions);
+        for (var region : below("topology.network.roundTrips")) {
+            if (region.path().endsWith("#key")) {
+                checkRegion(region, known);
+            }
+        }
+    }
+
+    /// The domains that faults name.
+    private void checkSelectors(Topology topology) {
+        checkDomains("region", topology.regionNames());
+        checkDomains("zone", topology.zoneNames());
+        checkDomains("rack", topology.rackNames());
+    }
+
+    private void checkDomains(String what, List<String> known) {
+        for (var name : bindings.all(String.class)) {
+            boolean isOne =
+                    !name.path().startsWith("topology.")
+                            && name.path()
+                                    .matches("(faults\\[|budget\\.).*\\." + what + "s\\[\\d+]");
+            if (isOne && !known.contains(name.value())) {
+                unknown(what, name, listed(known), known);
+            }
+        }
+    }
+
+    private void checkCoordinator(Topology topology) {
+        var regions = topology.regions().stream().distinct().toList();
+        var known = new ArrayList<>(regions);
+        if (topology.zoneNames().size() > topology.regionNames().size()) {
+            known.addAll(topology.zoneNames());
+        }
+        if (topology.rackNames().size() > topology.zoneNames().size()) {
+            known.addAll(topology.rackNames());
+        }
+        bindings.at("topology.coordinator", String.class)
+                .filter(place -> !known.contains(place.value()))
+                .ifPresent(place ->
+                        unknown(
+                                known.equals(regions) ? "region" : "region, zone or rack",
+                                place,
+                                listed(known),
+                                known));
+    }
+
+    /// Where clients are.
+    private void checkClients(Topology topology) {
+        var known =
+                Stream.of(
+                                topology.regions(),
+                                topology.zoneNames(),
+                                topology.rackNames(),
+                                nodes(topology, true))
+                        .flatMap(List::stream)
+                        .toList();
+        for (var place : below("workload.from[")) {
+            if (topology.nodeAt(place.value()).isEmpty()) {
+                unknown("region, zone, rack or node", place, listed(known), known);
+            }
+        }
+    }
+
+    /// Numbered names are many and say little.
+    private static String listed(List<String> names) {
+        return names.size() > 20 ? names.getFirst() + " … " + names.getLast() : Names.listed(names);
+    }
+
+    private void checkRegion(Binding<String> region, Collection<String> regions) {
+        if (!regions.contains(region.value())) {
+            unknown("region", region, Names.listed(new LinkedHashSet<>(regions)), regions);
+        }
+    }
+
+    /// The names of all nodes that host something.
+    static List<String> nodes(Topology topology, boolean coordinator) {
+        return Stream.concat(
+                        topology.nodeIds().stream().map(NodeId::name),
+                        Stream.of(COORDINATOR).filter(_ -> coordinator))
+                .toList();
+    }
+
+    /// A budget that forbids whatever takes partitions out would make nothing of a scenario.
+    private void checkBudget() {
+        int partitions = size("topology.partitions");
+        for (var budget : bindings.all(Budget.class)) {
+            boolean all = budget.value().scope().isEmpty();
+            if (all && partitions > 0 && budget.value().allowed(partitions) == 0) {
+                problems.add(
+                        budget.place(),
+                        "of %s, this budget allows none to be out; every fault that"
+                                        .formatted(Quantity.count(partitions, "partition"))
+                                + " takes any out would be skipped");
+            }
+        }
+    }
+}

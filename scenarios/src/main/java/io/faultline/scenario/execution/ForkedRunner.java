@@ -1,0 +1,126 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.runtime.patch.PatchedJdk;
+import io.faultline.report.chart.ClusterMap;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.program.CacheEntry;
+import io.faultline.scenario.worker.AbandonedJobException;
+import io.faultline.scenario.worker.WorkerPool;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Executes simulations in worker JVMs, whose patched JDK runs programs in virtual time. Each
+/// worker executes one run at a time.
+final class ForkedRunner implements Runner {
+
+    private static final long MIN_TIMEOUT_SECONDS = 60;
+    private static final long MAX_TIMEOUT_SECONDS = 600;
+
+    /// Started when the first program runs.
+    private static WorkerPool all;
+
+    @Override
+    public SimulationOutput run(Scenario scenario, Run.Options options) {
+        try {
+            return (options.isFresh() ? all().fresh() : all())
+                    .run(
+                            RunJob.of(scenario, options),
+                            options.watcher()::runs,
+                            remains -> remains.failure().isEmpty() && !options.isFresh(),
+                            remains -> remains.memory().isPresent());
+        } catch (AbandonedJobException _) {
+            return SimulationOutput.abandoned();
+        }
+    }
+
+    @Override
+    public Trace traceUntil(Scenario scenario, SimTime until) {
+        return run(scenario, new Run.Options("", "")).trace();
+    }
+
+    @Override
+    public DeterminismCheck checkDeterminism(Scenario scenario, String replay) {
+        var drawn = scenario.drawn();
+        return DeterminismCheck.ofOutputs(
+                agenda -> run(drawn, new Run.Options(replay, "").on(agenda)));
+    }
+
+    @Override
+    public Optional<ClusterMap> initialPlacement(Scenario scenario) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Run.Options> isolated(Run.Options options) {
+        return Optional.of(options.inFreshJvm());
+    }
+
+    @Override
+    public Optional<Duration> defaultTimeout(Optional<Duration> budget) {
+        long seconds = budget.map(Duration::toSeconds).orElse(MAX_TIMEOUT_SECONDS);
+        return Optional.of(
+                Duration.ofSeconds(Math.clamp(seconds, MIN_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS)));
+    }
+
+    @Override
+    public boolean sharesHeap() {
+        return false;
+    }
+
+    private static synchronized WorkerPool all() {
+        if (all == null) {
+            all = new WorkerPool(() -> options(System.getProperty("os.name")));
+        }
+        return all;
+    }
+
+    /// Returns the JVM options of a worker.
+    ///
+    /// @param system the name of the operating system
+    /// @throws ScenarioException if programs cannot run in virtual time on this machine
+    static List<String> options(String system) {
+        if (!system.equals("Linux")) {
+            throw unable(
+                    "programs run in virtual time on Linux, and not on %s; run this in a Linux container: docker run --rm --volume \"$PWD:/work\" faultline run FILE (docs/guide/install.md has its image)"
+                            .formatted(system));
+        }
+        try {
+            var patches = CacheEntry.of("jdk", PatchedJdk.key()).get(PatchedJdk::make);
+            var options = new ArrayList<>(PatchedJdk.optionsFor(patches.toAbsolutePath()));
+            options.add("-Xmx" + Runtime.getRuntime().maxMemory());
+            options.add("-XX:+UseSerialGC");
+            // Each start of a program has classes of its own, which rarely live long enough for
+            // more.
+            options.add("-XX:TieredStopAtLevel=1");
+            // To find out which classes and code are garbage takes a look at all that is not, so
+            // there should be much of them.
+            options.add("-XX:MetaspaceSize=256m");
+            options.add("-XX:ReservedCodeCacheSize=256m");
+            options.add("-Xlog:disable");
+            options.add("-Xlog:all=error:stderr");
+            options.add("-Djava.awt.headless=true");
+            return options;
+        } catch (IllegalStateException e) {
+            throw unable(e.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the JDK in which programs run cannot be made", e);
+        }
+    }
+
+    private static ScenarioException unable(String why) {
+        var problems = new Problems();
+        problems.add(Place.whole("faultline"), why);
+        return ScenarioException.invalid(problems);
+    }
+}

@@ -1,0 +1,199 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Agenda;
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.SimulationException;
+import io.faultline.kernel.Trace;
+import io.faultline.model.ModelSettings;
+import io.faultline.model.World;
+import io.faultline.model.fault.FaultPlan;
+import io.faultline.model.runtime.net.NameService;
+import io.faultline.model.script.Script;
+import io.faultline.report.chart.ClusterMap;
+import io.faultline.report.verdict.Threshold;
+import io.faultline.scenario.Alteration;
+import io.faultline.scenario.Alteration.Reroll;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.AbortWatch.Ended;
+import io.faultline.scenario.worker.Running;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Executes simulations in this JVM: builds the world, plans the faults and actions, and runs the
+/// events. A worker JVM uses it too, to run programs.
+public final class InProcessRunner implements Runner {
+
+    @Override
+    public SimulationOutput run(Scenario scenario, Run.Options options) {
+        var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
+        if (scenario.programs().isEmpty()) {
+            return run(scenario, options, ready);
+        }
+        try (var memory = new ProgramMemory(ready.simulation)) {
+            return memory.checked(run(scenario, options, ready));
+        }
+    }
+
+    private static SimulationOutput run(Scenario scenario, Run.Options options, Ready ready) {
+        var alteration = options.alteration();
+        var simulation = ready.simulation;
+        var memory = new MemoryWatch(simulation);
+        var failure = Optional.<SimulationException>empty();
+        Ended ended;
+        try {
+            options.watcher().runs(Running.of(simulation));
+            alteration.reroll().ifPresent(reroll -> reroll(simulation, reroll));
+            ended = AbortWatch.of(scenario).run(simulation);
+        } catch (SimulationException broken) {
+            failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
+            ended =
+                    Ended.byItself(
+                            new Outcome(
+                                    Outcome.Ending.STOPPED,
+                                    simulation.now(),
+                                    simulation.executed()));
+        }
+        return new SimulationOutput(
+                simulation.trace(),
+                simulation.fingerprint(),
+                simulation.eventHash(),
+                simulation.drawn(),
+                ended.outcome(),
+                ended.failed().stream().map(Threshold::toString).toList(),
+                failure,
+                memory.exhausted(),
+                ready.world.truth().partings());
+    }
+
+    @Override
+    public Trace traceUntil(Scenario scenario, SimTime until) {
+        var simulation = ready(scenario, "", Agenda.LADDER);
+        simulation.runUntil(until);
+        return simulation.trace();
+    }
+
+    @Override
+    public DeterminismCheck checkDeterminism(Scenario scenario, String replay) {
+        return DeterminismCheck.of(
+                agenda -> ready(scenario, replay, agenda),
+                simulation -> finish(scenario, simulation));
+    }
+
+    @Override
+    public Optional<ClusterMap> initialPlacement(Scenario scenario) {
+        if (scenario.topology().partitions() == 0) {
+            return Optional.empty();
+        }
+        var ready = ready(scenario, Alteration.NONE, "", Agenda.LADDER);
+        return ClusterMap.atStart(
+                ready.simulation.trace(),
+                scenario.topology().places(),
+                ready.world.truth().doMembersLead());
+    }
+
+    @Override
+    public Optional<Run.Options> isolated(Run.Options options) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Duration> defaultTimeout(Optional<Duration> budget) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean sharesHeap() {
+        return true;
+    }
+
+    /// Runs a simulation that is [#ready] to its end.
+    static void finish(Scenario scenario, Simulation simulation) {
+        AbortWatch.of(scenario).run(simulation);
+    }
+
+    /// Returns a prepared simulation that has not run any event.
+    static Simulation ready(Scenario scenario, String replay, Agenda agenda) {
+        return ready(scenario, Alteration.NONE, replay, agenda).simulation;
+    }
+
+    /// Returns a prepared simulation whose random fault times change at the given instants. The
+    /// caller [reseeds][Simulation#reseed] it at those instants.
+    ///
+    /// @param rerolls in order of time
+    public static Simulation ready(Scenario scenario, List<Reroll> rerolls) {
+        var simulation =
+                new Simulation(
+                        new Simulation.Settings(
+                                scenario.seed(), scenario.limits().events(), "", Agenda.LADDER));
+        simulation.within(() -> prepare(scenario.drawn(), Alteration.NONE, rerolls));
+        return simulation;
+    }
+
+    private record Ready(Simulation simulation, World world) {}
+
+    private static Ready ready(
+            Scenario scenario, Alteration alteration, String replay, Agenda agenda) {
+        var simulation =
+                new Simulation(
+                        new Simulation.Settings(
+                                scenario.seed(), scenario.limits().events(), replay, agenda));
+        var world = new AtomicReference<World>();
+        simulation.within(() -> world.set(prepare(scenario.drawn(), alteration, List.of())));
+        return new Ready(simulation, world.get());
+    }
+
+    /// Runs until the instant of a reroll, and changes the seed there.
+    private static void reroll(Simulation simulation, Reroll reroll) {
+        if (reroll.at().isAfter(SimTime.ZERO)) {
+            simulation.runUntil(new SimTime(reroll.at().nanos() - 1));
+        }
+        simulation.reseed(reroll.seed());
+    }
+
+    private static World prepare(Scenario scenario, Alteration alteration, List<Reroll> rerolls) {
+        var parts = new ArrayList<>(scenario.protocol().parts());
+        scenario.programs().ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
+        scenario.roles().ifPresent(parts::add);
+        var world =
+                new World(
+                        new ModelSettings(
+                                scenario.topology(),
+                                scenario.protocol(),
+                                scenario.workload()
+                                        .map(asked -> asked.later(scenario.phases().warmup())),
+                                scenario.observe().messages()),
+                        parts);
+        var sizes = scenario.sizes();
+        if (!sizes.isEmpty()) {
+            NameService.of(world).observe(sizes);
+        }
+        world.coordinator().prevent(alteration.prevented());
+        var phases = scenario.phases();
+        var faults = new FaultPlan(world, scenario.budget());
+        for (int i = 0; i < scenario.faults().size(); i++) {
+            var planned = scenario.faults().get(i);
+            var fault = faults.next(planned.fault());
+            if (!alteration.without().contains(i)) {
+                planned.plan(fault, phases, rerolls);
+            }
+        }
+        var script = new Script(world);
+        for (int i = 0; i < scenario.script().size(); i++) {
+            var planned = scenario.script().get(i);
+            if (alteration.unscripted().contains(i)) {
+                script.skip();
+            } else {
+                script.plan(planned.action(), planned.at().plus(phases.warmup()));
+            }
+        }
+        world.start();
+        return world;
+    }
+}

@@ -1,0 +1,66 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.jdk.GuestJvm;
+import io.faultline.kernel.Agenda;
+import io.faultline.model.Changed;
+import io.faultline.scenario.Alteration;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.worker.Job;
+import io.faultline.scenario.worker.Running;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The simulation of a scenario, to be made in another JVM.
+///
+/// @param scenario what runs, with its faults drawn, as [ScenarioWriter] writes it
+/// @param places where classes are that it names and that are no part of this program
+/// @param alteration as in [Run.Options], like the others
+record RunJob(
+        String scenario, List<String> places, Alteration alteration, String replay, Agenda agenda)
+        implements Job<SimulationOutput> {
+
+    static RunJob of(Scenario scenario, Run.Options options) {
+        var whole =
+                scenario.programs()
+                        .map(programs ->
+                                Changed.in(scenario, "programs", Optional.of(programs.ready())))
+                        .orElse(scenario);
+        return new RunJob(
+                ScenarioWriter.write(whole),
+                OwnCode.places(),
+                options.alteration(),
+                options.replay(),
+                options.agenda());
+    }
+
+    @Override
+    public SimulationOutput run(Consumer<Running> watcher) {
+        Thread.currentThread()
+                .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
+        var source = new Source("the scenario", scenario);
+        var read = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
+        var remains =
+                new InProcessRunner()
+                        .run(
+                                read,
+                                new Run.Options(replay, "")
+                                        .altered(alteration)
+                                        .on(agenda)
+                                        .watchedBy(watcher::accept));
+        // Or else a program may still be at work, and this JVM is given up.
+        if (remains.failure().isEmpty() && remains.memory().isEmpty()) {
+            GuestJvm.endAll();
+        }
+        return remains;
+    }
+}

@@ -1,0 +1,132 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.text.Printable;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.ExpectedObservation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A program that has ended with an error before anything went wrong: it was given something that
+/// it cannot use, so the run shows nothing.
+///
+/// @param exit when it ended
+/// @param said the last exception that it printed, and its last line, but for a stack trace
+public record FalseStart(Trace.Entry exit, List<String> said) {
+
+    /// What the judgement is about.
+    static final String NAME = "programs run until the first fault";
+
+    private static final Pattern EXCEPTION =
+            Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");
+
+    /// The first one of a run of whose exit nothing is expected.
+    public static Optional<FalseStart> in(Trace trace, List<ExpectedObservation> expected) {
+        return all(trace).stream()
+                .filter(it -> expected.stream().noneMatch(it::isMeantBy))
+                .findFirst();
+    }
+
+    private boolean isMeantBy(ExpectedObservation expected) {
+        return expected.pattern().kind().equals(ProgramExited.class)
+                && expected.by().map(program()::equals).orElse(true);
+    }
+
+    /// Those of a run, in order. A program that is started again may work then.
+    public static List<FalseStart> all(Trace trace) {
+        var said = new HashMap<String, String>(); // looked up, never iterated
+        var thrown = new HashMap<String, String>(); // looked up, never iterated
+        var failed = new LinkedHashMap<String, FalseStart>();
+        var running = new HashSet<String>();
+        boolean isBefore = true;
+        for (var entry :
+                trace.only(FaultInjected.class, NodeCrashed.class, ProgramObserved.class)) {
+            var program = entry.actor();
+            switch (entry.what()) {
+                case FaultInjected _ -> isBefore = false;
+                case ProgramStarted _ -> running.add(program);
+                case Printed(var line, _) -> {
+                    if (isBefore && isSentence(line)) {
+                        said.put(program, line);
+                        if (EXCEPTION.matcher(line).matches()) {
+                            thrown.put(program, line);
+                        }
+                    }
+                }
+                case ProgramExited(var code) when code != 0 -> {
+                    running.remove(program);
+                    if (isBefore) {
+                        var last =
+                                Stream.of(thrown.get(program), said.get(program))
+                                        .filter(Objects::nonNull)
+                                        .distinct()
+                                        .toList();
+                        failed.putIfAbsent(program, new FalseStart(entry, last));
+                    }
+                }
+                case ProgramExited _ -> failed.remove(program);
+                case NodeCrashed(var node) when running.remove(node.name()) ->
+                        failed.remove(node.name());
+                default -> {}
+            }
+        }
+        failed.keySet().removeAll(running);
+        return List.copyOf(failed.values());
+    }
+
+    private static boolean isSentence(String line) {
+        return !line.isBlank() && !Character.isWhitespace(line.charAt(0));
+    }
+
+    /// Its name.
+    public String program() {
+        return exit.actor();
+    }
+
+    /// What happened, without a full stop.
+    public String sentence() {
+        return "%s ended by itself at %s with exit code %s%s"
+                .formatted(
+                        program(),
+                        exit.time(),
+                        ((ProgramExited) exit.what()).code(),
+                        said.isEmpty() ? "" : ": " + Printable.of(String.join("; last: ", said)));
+    }
+
+    /// An expectation that was missed may have been missed because the program was not there. Only
+    /// a violation that was observed stands.
+    public Judgement excuse(Judgement other) {
+        return other.answer() == Answer.VIOLATED && other.witness().isEmpty()
+                ? new Judgement(
+                        other.name(),
+                        other.concern(),
+                        Answer.INCONCLUSIVE,
+                        "not tested, since " + program() + " ended early: " + other.remark())
+                : other;
+    }
+
+    public Judgement judgement() {
+        return new Judgement(
+                NAME,
+                Concern.COVERAGE,
+                Answer.INCONCLUSIVE,
+                sentence(),
+                OptionalInt.of(exit.index()));
+    }
+}

@@ -1,0 +1,103 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Accessor;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.Domain;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.Mode;
+import io.faultline.model.fault.NodeRole;
+import io.faultline.model.fault.RackOutage;
+import io.faultline.model.fault.RackSplit;
+import io.faultline.model.fault.RegionOutage;
+import io.faultline.model.fault.RegionSplit;
+import io.faultline.model.fault.Role;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.fault.ZoneOutage;
+import io.faultline.model.fault.ZoneSplit;
+import io.faultline.report.impact.ImpactReader;
+import io.faultline.report.text.NameRanges;
+import io.faultline.scenario.Scenario;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Names what the faults of a scenario hit, in the terms in which the scenario chose it.
+///
+/// @param scenario with its faults drawn
+public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
+
+    private static final int MOST_NAMES = 3;
+
+    @Override
+    public String name(int number, List<NodeId> nodes) {
+        var fault = scenario.faults().get(number).fault();
+        var places = places(fault);
+        if (!places.isEmpty()) {
+            return NameRanges.of(places, MOST_NAMES);
+        }
+        var selector = selector(fault).orElse(Selector.NOBODY);
+        var domain = domain(selector);
+        if (domain.isPresent() && !nodes.isEmpty()) {
+            return NameRanges.of(
+                    nodes.stream()
+                            .map(node -> scenario.topology().location(node).in(domain.get()))
+                            .distinct()
+                            .toList(),
+                    MOST_NAMES);
+        }
+        // The node of the coordinator hosts no shard.
+        var names =
+                (nodes.isEmpty() ? selector.nodes() : nodes)
+                        .stream().map(NodeId::toString).toList();
+        var ranges = NameRanges.of(names, MOST_NAMES);
+        var hit = ranges.endsWith("…") ? names.size() + " nodes" : ranges;
+        return selector.role()
+                .map(FaultTargets::name)
+                .map(role -> hit.isEmpty() ? role : role + " " + hit)
+                .orElse(hit);
+    }
+
+    private static String name(NodeRole role) {
+        return role instanceof Role known ? Kind.name(known) : role.toString();
+    }
+
+    private static List<String> places(Fault fault) {
+        return switch (fault) {
+            case ZoneOutage it -> it.zones();
+            case ZoneSplit it -> it.zones();
+            case RackOutage it -> it.racks();
+            case RackSplit it -> it.racks();
+            case RegionOutage it -> it.regions();
+            case RegionSplit it -> it.regions();
+            default -> List.of();
+        };
+    }
+
+    /// The kind of places that a selector chooses whole, if it does.
+    private static Optional<Domain> domain(Selector selector) {
+        if (selector.whole().isPresent()
+                || selector.mode().filter(mode -> mode != Mode.ALL).isPresent()
+                || selector.role().isPresent()
+                || !selector.nodes().isEmpty()
+                || !selector.partitions().isEmpty()) {
+            return selector.whole();
+        }
+        if (!selector.racks().isEmpty()) {
+            return Optional.of(Domain.RACK);
+        }
+        return selector.zones().isEmpty()
+                ? Optional.of(Domain.REGION).filter(_ -> !selector.regions().isEmpty())
+                : Optional.of(Domain.ZONE);
+    }
+
+    /// The setting `nodes` of a fault, if it has one.
+    private static Optional<Selector> selector(Fault fault) {
+        return Accessor.of(fault.getClass()).stream()
+                .filter(setting -> setting.name().equals("nodes"))
+                .map(setting -> setting.value(fault))
+                .filter(Selector.class::isInstance)
+                .map(Selector.class::cast)
+                .findFirst();
+    }
+}

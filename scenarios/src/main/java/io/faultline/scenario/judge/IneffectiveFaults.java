@@ -1,0 +1,93 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultSkipped;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.report.course.Authority;
+import io.faultline.scenario.After;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.format.Span;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Explains why planned faults of a complete run did not take effect.
+///
+/// @param without the positions of the faults that were left out
+public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace trace) {
+
+    private static final int EXPLAINED = 3;
+
+    /// The reasons for the first few, each after a semicolon; empty if all took effect.
+    public String reasons() {
+        var explained = new HashSet<>(without);
+        trace.all(FaultTookEffect.class).forEach(it -> explained.add(it.fault()));
+        // Many random faults of a model hit what is down already, which needs no explanation.
+        boolean isEachMeant = scenario.programs().isPresent() || explained.equals(without);
+        trace.all(FaultSkipped.class).forEach(it -> explained.add(it.fault()));
+        var injected = new HashMap<Integer, Trace.Entry>(); // looked up, never iterated
+        for (var entry : trace.only(FaultInjected.class)) {
+            injected.putIfAbsent(((FaultInjected) entry.what()).fault(), entry);
+        }
+        return IntStream.range(0, scenario.faults().size())
+                .filter(i -> !explained.contains(i))
+                .filter(i ->
+                        isEachMeant
+                                || scenario.faults().get(i).schedule() instanceof After
+                                        && !injected.containsKey(i))
+                .limit(EXPLAINED)
+                .mapToObj(i -> reason(i, Optional.ofNullable(injected.get(i))))
+                .collect(Collectors.joining());
+    }
+
+    private String reason(int position, Optional<Trace.Entry> injected) {
+        var planned = scenario.faults().get(position);
+        return "; fault %s (%s) %s"
+                .formatted(
+                        position,
+                        Kind.name(planned.fault()),
+                        injected.map(IneffectiveFaults::changedNothing)
+                                .orElseGet(() -> "never fired: " + neverFired(planned)));
+    }
+
+    private static String changedNothing(Trace.Entry entry) {
+        return "fired at %s, but found no target, or none that it could change"
+                .formatted(entry.time());
+    }
+
+    private String neverFired(PlannedFault planned) {
+        var phases = scenario.phases();
+        var from = phases.at(planned.within().map(Span::from).orElse(Duration.ZERO));
+        var to =
+                phases.at(
+                        planned.within()
+                                .map(Span::to)
+                                .filter(end -> end.compareTo(phases.chaos()) < 0)
+                                .orElse(phases.chaos()));
+        var window = "its window, %s to %s".formatted(from, to);
+        if (!(planned.schedule() instanceof After after)) {
+            return "its schedule gave no time within " + window;
+        }
+        var trigger = after.pattern() + after.by().map(" by "::concat).orElse("");
+        var times =
+                Authority.inCharge(trace).stream()
+                        .filter(it -> after.pattern().matches(it.what(), it.actor(), after.by()))
+                        .map(Trace.Entry::time)
+                        .toList();
+        if (times.isEmpty()) {
+            return trigger + " was never observed";
+        }
+        return times.stream().anyMatch(time -> !time.isBefore(from) && time.isBefore(to))
+                ? "its delay and jitter put it after " + window
+                : "%s was observed only outside %s (first at %s, last at %s)"
+                        .formatted(trigger, window, times.getFirst(), times.getLast());
+    }
+}

@@ -1,0 +1,55 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ThreadFreed;
+import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// A thread of a program that does not get on until the run ends: what it should have done was not
+/// put to the test.
+///
+/// @param entry says so
+record StuckThread(Trace.Entry entry) {
+
+    private static final String NAME = "threads of programs get on";
+
+    /// The first one of a run.
+    static Optional<StuckThread> in(Trace trace) {
+        var stuck = new LinkedHashMap<List<String>, Trace.Entry>();
+        for (var entry :
+                trace.only(
+                        ThreadStuck.class,
+                        ThreadFreed.class,
+                        ProgramExited.class,
+                        NodeCrashed.class)) {
+            switch (entry.what()) {
+                case ThreadStuck(var thread, _) -> stuck.put(List.of(entry.actor(), thread), entry);
+                case ThreadFreed(var thread) -> stuck.remove(List.of(entry.actor(), thread));
+                case NodeCrashed(var node) ->
+                        stuck.keySet().removeIf(key -> key.getFirst().equals(node.name()));
+                default -> stuck.keySet().removeIf(key -> key.getFirst().equals(entry.actor()));
+            }
+        }
+        return stuck.values().stream().findFirst().map(StuckThread::new);
+    }
+
+    Judgement judgement() {
+        var thread = (ThreadStuck) entry.what();
+        return new Judgement(
+                NAME,
+                Concern.COVERAGE,
+                Answer.INCONCLUSIVE,
+                "thread '%s' of %s %s, until the run ends"
+                        .formatted(thread.thread(), entry.actor(), thread.why()),
+                OptionalInt.of(entry.index()));
+    }
+}

@@ -1,0 +1,196 @@
+package io.faultline.scenario.program;
+
+import io.faultline.report.verdict.Assertion;
+import io.faultline.report.verdict.Assertions;
+import io.faultline.report.verdict.Assertions.Unnamed;
+import io.faultline.report.verdict.Demand;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
+
+/// The assertions that the code of programs makes with the [Antithesis
+/// SDK](https://antithesis.com/docs/using_antithesis/sdk/), whether that code runs or not. So it is
+/// known which of them were never reached.
+///
+/// Jars that a manifest names count, and so do jars inside a jar, as Spring Boot packages them.
+public final class AssertionCalls {
+
+    private static final String SDK = "com/antithesis/sdk/";
+    private static final String ASSERT = SDK + "Assert";
+    private static final String LIFECYCLE = SDK + "Lifecycle";
+    private static final String CLASS = ".class";
+    private static final String JAR = ".jar";
+
+    private static final Map<Build, Boolean> HAS_SDK = new ConcurrentHashMap<>();
+    private static final Map<Build, AssertionCalls> KNOWN = new ConcurrentHashMap<>();
+
+    private final List<Assertion> named = new ArrayList<>();
+    private final List<Unnamed> unnamed = new ArrayList<>();
+
+    /// A jar or folder, and when something in it was last written.
+    private record Build(Path place, FileTime written) {}
+
+    private AssertionCalls() {}
+
+    /// The assertions in those class paths that have the SDK, in the order of these.
+    public static Assertions in(List<ClassPath> classPaths) {
+        var found =
+                classPaths.stream()
+                        .distinct()
+                        .map(ClassPath::withManifests)
+                        .filter(places -> places.stream().anyMatch(AssertionCalls::hasSdk))
+                        .flatMap(List::stream)
+                        .distinct()
+                        .map(place -> KNOWN.computeIfAbsent(build(place), _ -> read(place)))
+                        .toList();
+        return new Assertions(
+                found.stream().flatMap(it -> it.named.stream()).distinct().toList(),
+                found.stream().flatMap(it -> it.unnamed.stream()).distinct().toList());
+    }
+
+    private static boolean hasSdk(Path place) {
+        return Files.isDirectory(place)
+                ? Files.exists(place.resolve(ASSERT + CLASS))
+                : HAS_SDK.computeIfAbsent(build(place), _ -> jarHasSdk(place));
+    }
+
+    private static boolean jarHasSdk(Path place) {
+        try (var jar = new ZipFile(place.toFile())) {
+            for (var entry : Collections.list(jar.entries())) {
+                // The names of a nested jar's entries are not compressed.
+                if (entry.getName().endsWith(ASSERT + CLASS)
+                        || entry.getName().endsWith(JAR)
+                                && has(jar.getInputStream(entry).readAllBytes(), ASSERT + CLASS)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            return false; // A class that is loaded from it says so.
+        }
+    }
+
+    private static boolean has(byte[] bytes, String text) {
+        return new String(bytes, StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    private static Build build(Path place) {
+        try (var files = Files.walk(place)) {
+            return new Build(
+                    place,
+                    files.map(file -> FileTime.fromMillis(file.toFile().lastModified()))
+                            .max(Comparator.naturalOrder())
+                            .orElseThrow());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static AssertionCalls read(Path place) {
+        var calls = new AssertionCalls();
+        try {
+            if (Files.isDirectory(place)) {
+                for (var file : ClassPath.files(place).stream().sorted().toList()) {
+                    if (file.toString().endsWith(CLASS)) {
+                        calls.readClass(Files.readAllBytes(file));
+                    }
+                }
+            } else {
+                calls.readJar(place);
+            }
+            return calls;
+        } catch (IOException e) {
+            throw new UncheckedIOException("the classes in " + place + " cannot be read", e);
+        }
+    }
+
+    private void readJar(Path place) throws IOException {
+        try (var jar = new ZipFile(place.toFile())) {
+            for (var entry : Collections.list(jar.entries())) {
+                if (entry.getName().endsWith(CLASS)) {
+                    readClass(jar.getInputStream(entry).readAllBytes());
+                } else if (entry.getName().endsWith(JAR)) {
+                    readNested(jar.getInputStream(entry).readAllBytes());
+                }
+            }
+        }
+    }
+
+    private void readNested(byte[] bytes) throws IOException {
+        try (var jar = new ZipInputStream(new ByteArrayInputStream(bytes))) {
+            for (var entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+                if (entry.getName().endsWith(CLASS)) {
+                    readClass(jar.readAllBytes());
+                }
+            }
+        }
+    }
+
+    private void readClass(byte[] bytes) {
+        if (!has(bytes, SDK)) {
+            return;
+        }
+        var type = ClassFile.of().parse(bytes);
+        var name = type.thisClass().asInternalName();
+        if (name.startsWith(SDK)) {
+            return;
+        }
+        var file =
+                type.findAttribute(Attributes.sourceFile())
+                        .map(source -> source.sourceFile().stringValue())
+                        .orElse(name);
+        type.methods().stream()
+                .flatMap(method -> method.code().stream())
+                .flatMap(code -> StringArguments.of(code).stream())
+                .forEach(call -> add(call, file));
+    }
+
+    /// The message is the last parameter but one.
+    private void add(StringArguments.Call call, String file) {
+        var owner = call.instruction().owner().asInternalName();
+        var method = call.instruction().name().stringValue();
+        if (owner.equals(LIFECYCLE) && method.equals("setupComplete")) {
+            named.add(Assertion.SETUP);
+        }
+        demand(method)
+                .filter(_ -> owner.equals(ASSERT))
+                .ifPresent(demand ->
+                        call.slots()
+                                .get(call.slots().size() - 2)
+                                .ifPresentOrElse(
+                                        message -> named.add(new Assertion(demand, message)),
+                                        () ->
+                                                unnamed.add(
+                                                        new Unnamed(
+                                                                demand,
+                                                                file + ":" + call.line()))));
+    }
+
+    /// What a method of the SDK asks for: `alwaysLessThan` is a kind of `always`.
+    private static Optional<Demand> demand(String method) {
+        return switch (method) {
+            case "alwaysOrUnreachable" -> Optional.of(Demand.ALWAYS_OR_UNREACHABLE);
+            case "reachable" -> Optional.of(Demand.REACHABLE);
+            case "unreachable" -> Optional.of(Demand.UNREACHABLE);
+            case String it when it.startsWith("always") -> Optional.of(Demand.ALWAYS);
+            case String it when it.startsWith("sometimes") -> Optional.of(Demand.SOMETIMES);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,96 @@
+package io.faultline.scenario.program;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+
+/// A directory in the cache. It lists the checksums of its files, and is rebuilt if one of them is
+/// missing or damaged.
+public record CacheEntry(Path directory) {
+
+    private static final String CHECKSUMS = "checksums";
+
+    /// A JVM may hold a file lock only once.
+    private static final Object BUILDING = new Object();
+
+    /// Fills an empty directory.
+    @FunctionalInterface
+    public interface Builder {
+        void build(Path directory) throws IOException;
+    }
+
+    /// @param key everything that its content depends on
+    public static CacheEntry of(String kind, String key) {
+        var name = kind + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
+        return new CacheEntry(UserCache.folder().resolve(name));
+    }
+
+    /// The directory, which is built first unless it is intact. Other threads and processes wait
+    /// for that.
+    public Path get(Builder builder) throws IOException {
+        if (!isIntact()) {
+            synchronized (BUILDING) {
+                try (var lock =
+                        FileChannel.open(
+                                directory.resolveSibling("lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE)) {
+                    lock.lock();
+                    if (!isIntact()) {
+                        delete();
+                        builder.build(Files.createDirectory(directory));
+                        Files.write(directory.resolve(CHECKSUMS), checksums());
+                    }
+                }
+            }
+        }
+        return directory;
+    }
+
+    /// Has the next [#get] rebuild it.
+    void invalidate() throws IOException {
+        Files.deleteIfExists(directory.resolve(CHECKSUMS));
+    }
+
+    private boolean isIntact() {
+        try {
+            return Arrays.equals(Files.readAllBytes(directory.resolve(CHECKSUMS)), checksums());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private byte[] checksums() throws IOException {
+        var text = new StringBuilder("crc32c\n");
+        for (var file : ClassPath.files(directory).stream().sorted().toList()) {
+            if (!file.equals(directory.resolve(CHECKSUMS))) {
+                try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                    text.append(Long.toHexString(in.getChecksum().getValue()));
+                }
+                text.append(' ').append(directory.relativize(file)).append('\n');
+            }
+        }
+        return text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void delete() throws IOException {
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            try (var all = Files.walk(directory)) {
+                for (var file : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

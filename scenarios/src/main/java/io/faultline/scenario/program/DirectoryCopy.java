@@ -1,0 +1,105 @@
+package io.faultline.scenario.program;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Copies the `files` of a program into its root.
+///
+/// A symbolic link to something outside is replaced by that content. Any other link stays a link,
+/// which the program resolves inside its root.
+final class DirectoryCopy {
+
+    /// A real directory that is being copied, and its copy.
+    private record Tree(Path source, Path copy) {}
+
+    private final Path root;
+    private final List<Tree> trees = new ArrayList<>();
+    private final Map<Path, Path> links = new TreeMap<>();
+
+    DirectoryCopy(Path root) {
+        this.root = root;
+    }
+
+    /// Copies everything but the links, so that no later write can follow one out of the root.
+    void copyFiles(Path source) throws IOException {
+        copyTree(source.toRealPath(), root);
+    }
+
+    private void copyTree(Path source, Path copy) throws IOException {
+        trees.add(new Tree(source, copy));
+        try (var all = Files.walk(source)) {
+            for (var file : all.skip(1).sorted().toList()) {
+                var to = copy.resolve(source.relativize(file));
+                if (Files.isSymbolicLink(file)) {
+                    copyLink(file, to);
+                } else {
+                    Files.copy(file, to);
+                }
+            }
+        }
+        trees.removeLast();
+    }
+
+    private void copyLink(Path link, Path to) throws IOException {
+        var text = Files.readSymbolicLink(link);
+        if (!Files.exists(link)) {
+            links.put(to, text);
+            return;
+        }
+        var target = link.toRealPath();
+        for (var tree : trees.reversed()) {
+            if (target.startsWith(tree.source)) {
+                var copied = tree.copy.resolve(tree.source.relativize(target));
+                var inRoot = Path.of("/").resolve(root.relativize(copied));
+                links.put(to, staysInside(link, text) ? text : inRoot);
+                return;
+            }
+        }
+        if (trees.stream().anyMatch(tree -> tree.source.startsWith(target))
+                || !Files.isDirectory(target) && !Files.isRegularFile(target)) {
+            links.put(to, text); // A parent directory or a device: the copy would never end.
+            return;
+        }
+        Files.copy(target, to);
+        if (Files.isDirectory(target)) {
+            copyTree(target, to);
+        }
+    }
+
+    /// Whether the target of a link never names anything above the tree that is being copied.
+    private boolean staysInside(Path link, Path text) {
+        var directory = trees.getLast().source.relativize(link.getParent());
+        return !text.isAbsolute() && !directory.resolve(text).normalize().startsWith("..");
+    }
+
+    /// Where a file of the root goes if a link among the copied files is its directory.
+    Path throughLinks(Path file) {
+        for (var link : links.entrySet()) {
+            if (file.startsWith(link.getKey()) && !file.equals(link.getKey())) {
+                var directory = Path.of("/").resolve(root.relativize(link.getKey().getParent()));
+                var seen =
+                        directory
+                                .resolve(link.getValue())
+                                .resolve(link.getKey().relativize(file))
+                                .normalize();
+                return root.resolve(seen.getRoot().relativize(seen));
+            }
+        }
+        return file;
+    }
+
+    /// Creates the links, except where a file has taken the name since.
+    void createLinks() throws IOException {
+        for (var link : links.entrySet()) {
+            if (!Files.exists(link.getKey(), LinkOption.NOFOLLOW_LINKS)) {
+                Files.createSymbolicLink(link.getKey(), link.getValue());
+            }
+        }
+    }
+}

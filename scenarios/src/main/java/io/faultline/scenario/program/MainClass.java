@@ -1,0 +1,119 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.format.Names;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.reflect.AccessFlag;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+
+/// The class with which a program begins.
+///
+/// @param name its full name
+/// @param places jars and folders where it is looked for
+public record MainClass(String name, List<Path> places) {
+
+    private static final String CLASS = ".class";
+
+    /// The full name of the one that a jar names in its manifest.
+    static Optional<String> namedBy(Path place) {
+        try (var jar = new JarFile(place.toFile())) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(it -> it.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS));
+        } catch (IOException e) {
+            return Optional.empty(); // It is a folder, or something is said of it.
+        }
+    }
+
+    /// What is wrong with it, if anything is.
+    public Optional<String> mistake() {
+        try (var classes =
+                new URLClassLoader(
+                        places.stream().map(MainClass::url).toArray(URL[]::new),
+                        ClassLoader.getPlatformClassLoader())) {
+            var type = find(name, classes);
+            if (type.isEmpty()) {
+                return Optional.of(
+                        "there is no class '%s' in the class path%s"
+                                .formatted(name, Names.hint(name, all())));
+            }
+            while (type.isPresent()) {
+                if (hasMain(type.get())) {
+                    return Optional.empty();
+                }
+                var above = type.get().superclass().map(it -> it.asInternalName());
+                type = above.flatMap(it -> find(it.replace('/', '.'), classes));
+            }
+            return Optional.of("the class '%s' has no method main".formatted(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static URL url(Path place) {
+        try {
+            return place.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private static Optional<ClassModel> find(String name, ClassLoader classes) {
+        var place = classes.getResource(name.replace('.', '/') + CLASS);
+        if (place == null) {
+            return Optional.empty();
+        }
+        try {
+            var connection = place.openConnection();
+            connection.setUseCaches(false); // Another thread would close a jar that both have.
+            try (var in = connection.getInputStream()) {
+                return Optional.of(ClassFile.of().parse(in.readAllBytes()));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean hasMain(ClassModel type) {
+        return type.methods().stream()
+                .filter(method -> method.methodName().equalsString("main"))
+                .filter(method -> !method.flags().has(AccessFlag.PRIVATE))
+                .map(method -> method.methodType().stringValue())
+                .anyMatch(it -> it.equals("([Ljava/lang/String;)V") || it.equals("()V"));
+    }
+
+    /// The names of all classes that could be meant.
+    private List<String> all() {
+        return places.stream()
+                .flatMap(MainClass::files)
+                .filter(file -> file.endsWith(CLASS))
+                .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> files(Path place) {
+        if (Files.isDirectory(place)) {
+            return ClassPath.files(place).stream()
+                    .map(file ->
+                            place.relativize(file).toString().replace(File.separatorChar, '/'));
+        }
+        try (var jar = new JarFile(place.toFile())) {
+            return jar.stream().map(Object::toString).toList().stream();
+        } catch (IOException e) {
+            return Stream.empty(); // which is said of the jar
+        }
+    }
+}

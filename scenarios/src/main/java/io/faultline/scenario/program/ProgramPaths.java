@@ -1,0 +1,171 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.jar.JarFile;
+
+/// Where the programs of a scenario and their files are: said in full, so that the scenario means
+/// the same wherever it is read next. Also makes the system of them.
+///
+/// @param inputs says where the scenario is, and takes what is wrong
+public record ProgramPaths(Inputs inputs) {
+
+    private static final String PROGRAMS = "programs";
+    private static final String TOPOLOGY = "topology";
+    private static final String CLASS_PATH = "classPath";
+    private static final String FILES = "files";
+    private static final String MAIN = "main";
+
+    /// The scenario with all that, if it has programs.
+    public Mapping fill(Mapping scenario) {
+        if (!(scenario.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
+            return scenario;
+        }
+        var found = changed(programs, CLASS_PATH, this::classPath);
+        var names = new ArrayList<Yaml>();
+        for (var entry : programs.entries()) {
+            if (entry.value() instanceof Mapping program) {
+                var own =
+                        named(changed(program, CLASS_PATH, this::classPath), found.get(CLASS_PATH));
+                found =
+                        found.with(
+                                entry.name(),
+                                changed(changed(own, FILES, this::files), MAIN, this::main));
+                names.add(entry.key());
+            }
+        }
+        return scenario.with(PROGRAMS, found)
+                .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
+                .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));
+    }
+
+    /// The programs are the system.
+    private static Yaml topology(Mapping scenario, Sequence names) {
+        var given = scenario.get(TOPOLOGY).orElseGet(() -> new Mapping(names.place(), List.of()));
+        var none = new Scalar(names.place(), "0", Yaml.Type.INTEGER);
+        return given instanceof Mapping topology
+                ? topology.completed("partitions", none).completed("names", names)
+                : given;
+    }
+
+    /// The program with the class that its only jar names, if it says none: so `java -jar` does.
+    ///
+    /// @param common the class path of all programs
+    private static Mapping named(Mapping program, Optional<Yaml> common) {
+        if (program.get(MAIN).or(() -> program.get("like")).isPresent()
+                || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
+                        instanceof Scalar(var place, var text, var type))) {
+            return program;
+        }
+        return Optional.of(Path.of(text))
+                .flatMap(MainClass::namedBy)
+                .map(name -> program.completed(MAIN, new Scalar(place, name, type)))
+                .orElse(program);
+    }
+
+    /// A class, or the file with its source.
+    private Yaml main(Yaml given) {
+        if (!(given instanceof Scalar(var place, var text, var type))
+                || !text.endsWith(SourceFile.SUFFIX)) {
+            return given;
+        }
+        var file = ClassPath.inFull(Path.of(text), folder(place));
+        if (!Files.exists(file)) {
+            missing("file", given, text);
+        }
+        return new Scalar(place, file.toString(), type);
+    }
+
+    private void missing(String what, Yaml given, String text) {
+        var place = folder(given.place()).resolve(text).normalize();
+        var hint = ClassPath.hint(place);
+        inputs.problems()
+                .add(
+                        given.place(),
+                        "no such %s: %s%s"
+                                .formatted(what, place, hint.isEmpty() ? ifMoved(given) : hint));
+    }
+
+    private String ifMoved(Yaml given) {
+        return given instanceof Scalar(var place, var text, _)
+                ? ClassPath.ifMoved(text, folder(place))
+                : "";
+    }
+
+    private static Mapping changed(Mapping mapping, String key, UnaryOperator<Yaml> change) {
+        return mapping.get(key)
+                .map(value -> mapping.with(key, change.apply(value)))
+                .orElse(mapping);
+    }
+
+    private Yaml classPath(Yaml given) {
+        if (!(given instanceof Scalar(var place, var text, var type))) {
+            return given;
+        }
+        try {
+            return new Scalar(place, whole(text, place), type);
+        } catch (IllegalArgumentException e) {
+            boolean hasHint = e.getMessage().contains(" — ");
+            inputs.problems().add(place, e.getMessage() + (hasHint ? "" : ifMoved(given)));
+            return given;
+        }
+    }
+
+    private String whole(String text, Place place) {
+        var whole = ClassPath.inFull(text, folder(place));
+        ClassPath.of(whole, CLASS_PATH).places().forEach(ProgramPaths::check);
+        return whole;
+    }
+
+    private static void check(Path place) {
+        if (!Files.isDirectory(place)) {
+            try (var _ = new JarFile(place.toFile())) {
+                // It can be read.
+            } catch (IOException e) {
+                throw new IllegalArgumentException(
+                        "%s names '%s', which is no jar: %s"
+                                .formatted(CLASS_PATH, place, e.getMessage()),
+                        e);
+            }
+        }
+    }
+
+    private Yaml files(Yaml given) {
+        return given instanceof Mapping files
+                ? changed(files, "folder", this::folder)
+                : folder(given);
+    }
+
+    private Yaml folder(Yaml given) {
+        if (!(given instanceof Scalar(var place, var text, var type))) {
+            return given;
+        }
+        try {
+            var folder = ClassPath.inFull(Path.of(text), folder(place));
+            if (!Files.isDirectory(folder)) {
+                missing("folder", given, text);
+            }
+            return new Scalar(place, folder.toString(), type);
+        } catch (InvalidPathException e) {
+            inputs.problems().add(place, "'" + text + "' is not the name of a folder");
+            return given;
+        }
+    }
+
+    private Path folder(Place place) {
+        return inputs.beside(place).orElse(Path.of(""));
+    }
+}

@@ -1,0 +1,229 @@
+package io.faultline.scenario.program;
+
+import io.faultline.client.Entries;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import javax.tools.ToolProvider;
+
+/// A program that is given as its source, as `java Client.java` takes it: with the classes beside
+/// it, and those of [clients][io.faultline.client].
+///
+/// @param file with the class that is called like it
+/// @param classPath what it needs besides; empty if nothing
+public record SourceFile(Path file, String classPath) {
+
+    public static final String SUFFIX = ".java";
+
+    /// The line that names the package of a source.
+    private static final Pattern PACKAGE =
+            Pattern.compile("^\\s*package\\s+([\\w.]+)\\s*;", Pattern.MULTILINE);
+
+    private static final String CLASS = ".class";
+    private static final String CLASSES = "classes";
+    private static final String CLIENTS = "io/faultline/client";
+
+    /// What came of it.
+    ///
+    /// @param main the full name of its class
+    /// @param classPath with all that it needs
+    public record Compiled(String main, String classPath) {}
+
+    /// Compiles it, unless that was done before.
+    ///
+    /// @throws IllegalArgumentException if it cannot be compiled
+    public Compiled compile() {
+        try {
+            var root = root();
+            var sources = sources(root);
+            var whole = clients() + (classPath.isEmpty() ? "" : File.pathSeparator + classPath);
+            var key = new StringBuilder(file + "\n" + whole + "\n" + Runtime.version());
+            for (var source : sources) {
+                key.append('\n').append(source).append('\n').append(Files.readString(source));
+            }
+            var places = ClassPath.of(whole, "classPath").places();
+            for (var needed : classes(places)) {
+                key.append('\n').append(Files.getLastModifiedTime(needed));
+            }
+            var classes =
+                    CacheEntry.of("compiled", key.toString())
+                            .get(to ->
+                                    compile(
+                                            root,
+                                            places,
+                                            Files.createDirectory(to.resolve(CLASSES))))
+                            .resolve(CLASSES);
+            return new Compiled(main(classes), classes + File.pathSeparator + whole);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("'" + file + "' cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// The source files from which its classes are compiled.
+    public List<Path> used() {
+        var classes = Path.of(compile().classPath().split(File.pathSeparator)[0]);
+        try {
+            var names = new HashSet<String>(); // looked up, never iterated
+            for (var compiled : ClassPath.files(classes)) {
+                ClassFile.of()
+                        .parse(compiled)
+                        .findAttribute(Attributes.sourceFile())
+                        .ifPresent(source -> names.add(source.sourceFile().stringValue()));
+            }
+            return sources(root()).stream()
+                    .filter(source -> names.contains(source.getFileName().toString()))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The folder in which the packages of its sources begin.
+    private Path root() throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException(
+                    "there is no file '" + file + "'" + ClassPath.hint(file));
+        }
+        var folder = file.toAbsolutePath().getParent();
+        var said = PACKAGE.matcher(Files.readString(file));
+        var below = said.find() ? said.group(1).split("\\.") : new String[0];
+        var root = folder;
+        for (int i = below.length; --i >= 0; root = root.getParent()) {
+            if (!root.endsWith(below[i])) {
+                return folder;
+            }
+        }
+        return root;
+    }
+
+    private List<Path> sources(Path root) throws IOException {
+        try (var beside = Files.list(file.getParent())) {
+            var files = root.equals(file.getParent()) ? beside.toList() : ClassPath.files(root);
+            return files.stream().filter(it -> it.toString().endsWith(SUFFIX)).sorted().toList();
+        }
+    }
+
+    /// The files with the classes that it needs, which may be built anew.
+    private static List<Path> classes(List<Path> places) {
+        return places.stream()
+                .flatMap(it -> Files.isDirectory(it) ? ClassPath.files(it).stream() : Stream.of(it))
+                .toList();
+    }
+
+    private void compile(Path root, List<Path> places, Path to) {
+        var compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new IllegalArgumentException(
+                    "this Java has no compiler for '%s'; use a JDK".formatted(file));
+        }
+        var said = new DiagnosticCollector<JavaFileObject>();
+        try (var files = compiler.getStandardFileManager(said, null, StandardCharsets.UTF_8)) {
+            var options =
+                    List.of(
+                            "-d",
+                            to.toString(),
+                            "-cp",
+                            places.stream()
+                                    .map(Path::toString)
+                                    .collect(Collectors.joining(File.pathSeparator)),
+                            "-sourcepath",
+                            root.toString(),
+                            "-proc:none",
+                            "-g",
+                            "-parameters");
+            var sources = files.getJavaFileObjects(file);
+            if (!compiler.getTask(null, files, said, options, null, sources).call()) {
+                throw new IllegalArgumentException(
+                        said.getDiagnostics().stream()
+                                .filter(it -> it.getKind() == Diagnostic.Kind.ERROR)
+                                .findFirst()
+                                .map(SourceFile::sentence)
+                                .orElse("'" + file + "' cannot be compiled"));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String sentence(Diagnostic<? extends JavaFileObject> mistake) {
+        var message = mistake.getMessage(Locale.ENGLISH).lines().map(String::strip).toList();
+        return mistake.getSource() == null
+                ? String.join("; ", message)
+                : "%s:%s:%s: %s"
+                        .formatted(
+                                Path.of(mistake.getSource().getName()).getFileName(),
+                                mistake.getLineNumber(),
+                                mistake.getColumnNumber(),
+                                String.join("; ", message));
+    }
+
+    /// The full name of the class that is called like the file.
+    private String main(Path classes) throws IOException {
+        var name = file.getFileName().toString().replace(SUFFIX, CLASS);
+        try (var all = Files.walk(classes)) {
+            return all.filter(it -> it.endsWith(name))
+                    .findFirst()
+                    .map(it -> classes.relativize(it).toString())
+                    .map(it -> it.substring(0, it.length() - CLASS.length()))
+                    .map(it -> it.replace(File.separatorChar, '.'))
+                    .orElseThrow(() ->
+                            new IllegalArgumentException(
+                                    "'%s' has no class that is called like it".formatted(file)));
+        }
+    }
+
+    /// A folder with the classes of clients and nothing else of this program, of whose libraries
+    /// programs are to see nothing.
+    private static Path clients() throws IOException {
+        try {
+            var place = Entries.class.getResource("Entries.class").toURI();
+            if (!place.getScheme().equals("jar")) {
+                return kept(Path.of(place).getParent());
+            }
+            // Opened by path: a jar that is opened by URI can be open only once in a JVM.
+            var jar = Entries.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+            try (var files = FileSystems.newFileSystem(Path.of(jar))) {
+                return kept(files.getPath(CLIENTS));
+            }
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Path kept(Path classes) throws IOException {
+        try (var list = Files.list(classes)) {
+            var files = list.sorted(Comparator.comparing(Path::toString)).toList();
+            var key = new StringBuilder();
+            for (var each : files) {
+                key.append(each.getFileName())
+                        .append(new String(Files.readAllBytes(each), StandardCharsets.ISO_8859_1));
+            }
+            return CacheEntry.of("clients", key.toString())
+                    .get(to -> {
+                        var folder = Files.createDirectories(to.resolve(CLIENTS));
+                        for (var each : files) {
+                            Files.copy(each, folder.resolve(each.getFileName().toString()));
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package io.faultline.scenario.program;
+
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StackInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds the string constants that the calls of a method pass, by following its operand stack slot
+/// by slot (JVMS 6.5). One forward pass is enough: a loop does not change the slots below it.
+final class StringArguments {
+
+    /// A call.
+    ///
+    /// @param slots its arguments; empty where one is not a string constant
+    record Call(InvokeInstruction instruction, int line, List<Optional<String>> slots) {}
+
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<Label, List<Optional<String>>> jumps = new HashMap<>(); // never iterated
+    private List<Optional<String>> stack = new ArrayList<>();
+    private boolean fallsThrough = true;
+    private int line;
+
+    private StringArguments() {}
+
+    /// The calls of a method, in order.
+    static List<Call> of(CodeModel code) {
+        var analysis = new StringArguments();
+        for (var element : code) {
+            switch (element) {
+                case ExceptionCatch handler ->
+                        analysis.jumps.put(handler.handler(), List.of(Optional.empty()));
+                case LineNumber number -> analysis.line = number.line();
+                case LabelTarget target -> analysis.arrive(target.label());
+                case Instruction instruction -> analysis.execute(instruction);
+                default -> {}
+            }
+        }
+        return analysis.calls;
+    }
+
+    private void arrive(Label label) {
+        if (fallsThrough) {
+            jump(label);
+        }
+        stack = new ArrayList<>(jumps.getOrDefault(label, List.of()));
+        fallsThrough = fallsThrough || jumps.containsKey(label);
+    }
+
+    private void jump(Label target) {
+        jumps.merge(target, List.copyOf(stack), StringArguments::common);
+    }
+
+    private static List<Optional<String>> common(
+            List<Optional<String>> one, List<Optional<String>> other) {
+        var common = new ArrayList<Optional<String>>();
+        for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
+            common.add(one.get(i).equals(other.get(i)) ? one.get(i) : Optional.empty());
+        }
+        return common;
+    }
+
+    private void execute(Instruction instruction) {
+        fallsThrough = true;
+        switch (instruction) {
+            case ConstantInstruction it when it.constantValue() instanceof String text ->
+                    stack.add(Optional.of(text));
+            case ConstantInstruction it -> replace(0, it.typeKind().slotSize());
+            case LoadInstruction it -> replace(0, it.typeKind().slotSize());
+            case StoreInstruction it -> replace(it.typeKind().slotSize(), 0);
+            case ArrayLoadInstruction it -> replace(2, it.typeKind().slotSize());
+            case ArrayStoreInstruction it -> replace(2 + it.typeKind().slotSize(), 0);
+            case ConvertInstruction it -> replace(it.fromType().slotSize(), it.toType().slotSize());
+            case NewObjectInstruction _ -> replace(0, 1);
+            case NewPrimitiveArrayInstruction _,
+                    NewReferenceArrayInstruction _,
+                    TypeCheckInstruction _ ->
+                    replace(1, 1);
+            case NewMultiArrayInstruction it -> replace(it.dimensions(), 1);
+            case MonitorInstruction _ -> replace(1, 0);
+            case OperatorInstruction it -> operate(it);
+            case FieldInstruction it -> access(it.opcode(), slots(it.typeSymbol()));
+            case StackInstruction it -> rearrange(it.opcode());
+            case InvokeDynamicInstruction it -> invoke(it.typeSymbol(), 0);
+            case InvokeInstruction it -> {
+                int receiver = it.opcode() == Opcode.INVOKESTATIC ? 0 : 1;
+                calls.add(new Call(it, line, invoke(it.typeSymbol(), receiver)));
+            }
+            case BranchInstruction it -> branch(it);
+            case TableSwitchInstruction it -> select(it.defaultTarget(), it.cases());
+            case LookupSwitchInstruction it -> select(it.defaultTarget(), it.cases());
+            case ReturnInstruction _, ThrowInstruction _ -> fallsThrough = false;
+            default -> {}
+        }
+    }
+
+    private static int slots(ClassDesc type) {
+        return TypeKind.from(type).slotSize();
+    }
+
+    /// Pops some slots, and pushes others that are not string constants.
+    ///
+    /// @return those that were popped, the top one last
+    private List<Optional<String>> replace(int popped, int pushed) {
+        stack.addAll(0, Collections.nCopies(Math.max(0, popped - stack.size()), Optional.empty()));
+        var top = stack.subList(stack.size() - popped, stack.size());
+        var values = List.copyOf(top);
+        top.clear();
+        stack.addAll(Collections.nCopies(pushed, Optional.empty()));
+        return values;
+    }
+
+    private List<Optional<String>> invoke(MethodTypeDesc type, int receiver) {
+        int arguments = type.parameterList().stream().mapToInt(StringArguments::slots).sum();
+        return replace(receiver + arguments, slots(type.returnType()));
+    }
+
+    private void operate(OperatorInstruction operator) {
+        int size = operator.typeKind().slotSize();
+        switch (operator.opcode()) {
+            case ARRAYLENGTH, INEG, LNEG, FNEG, DNEG -> replace(size, size);
+            case LSHL, LSHR, LUSHR -> replace(size + 1, size);
+            case LCMP, DCMPL, DCMPG -> replace(4, 1);
+            default -> replace(2 * size, size);
+        }
+    }
+
+    private void access(Opcode opcode, int size) {
+        switch (opcode) {
+            case GETSTATIC -> replace(0, size);
+            case GETFIELD -> replace(1, size);
+            case PUTSTATIC -> replace(size, 0);
+            default -> replace(1 + size, 0);
+        }
+    }
+
+    private void rearrange(Opcode opcode) {
+        switch (opcode) {
+            case POP -> replace(1, 0);
+            case POP2 -> replace(2, 0);
+            case DUP -> duplicate(1, 0);
+            case DUP_X1 -> duplicate(1, 1);
+            case DUP_X2 -> duplicate(1, 2);
+            case DUP2 -> duplicate(2, 0);
+            case DUP2_X1 -> duplicate(2, 1);
+            case DUP2_X2 -> duplicate(2, 2);
+            default -> stack.addAll(replace(2, 0).reversed());
+        }
+    }
+
+    private void duplicate(int copied, int skipped) {
+        var top = replace(copied + skipped, 0);
+        stack.addAll(top.subList(skipped, top.size()));
+        stack.addAll(top);
+    }
+
+    private void branch(BranchInstruction branch) {
+        switch (branch.opcode()) {
+            case GOTO, GOTO_W -> fallsThrough = false;
+            case IFEQ, IFNE, IFLT, IFGE, IFGT, IFLE, IFNULL, IFNONNULL -> replace(1, 0);
+            default -> replace(2, 0);
+        }
+        jump(branch.target());
+    }
+
+    private void select(Label otherwise, List<SwitchCase> cases) {
+        replace(1, 0);
+        jump(otherwise);
+        cases.forEach(each -> jump(each.target()));
+        fallsThrough = false;
+    }
+}

@@ -1,0 +1,183 @@
+package io.faultline.scenario.search;
+
+import io.faultline.model.Probability;
+import io.faultline.scenario.Alteration;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.Campaign.Ending;
+import io.faultline.scenario.campaign.Planner;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.Task;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
+
+/// Runs a scenario with many seeds, and ends by what it has counted.
+public final class Search implements Planner {
+
+    /// Runs whose measurements are merged at once.
+    private static final int BATCH = 256;
+
+    private final Plan plan;
+    private final String text;
+    private boolean isPlanned;
+    private Summary summary = Summary.EMPTY;
+    private final List<Summary> unmerged = new ArrayList<>();
+    private final List<News> news = new ArrayList<>();
+    private long withoutNews;
+
+    /// What is searched.
+    ///
+    /// @param scenario the scenario; its own seed does not matter
+    /// @param classPath where classes are that the scenario names, as in [Task]
+    /// @param replay the command that repeats a run, but for its seed
+    /// @param seeds the seeds
+    /// @param failures after how many failures the search ends
+    /// @param stable after how many seeds in a row that brought nothing new it ends
+    /// @param budget after how long it begins no more runs
+    /// @param recheck the share of runs that are made twice and compared
+    /// @param timeout how much real time each run may take
+    public record Plan(
+            Scenario scenario,
+            List<String> classPath,
+            String replay,
+            Seeds seeds,
+            OptionalLong failures,
+            OptionalLong stable,
+            Optional<Duration> budget,
+            Probability recheck,
+            Optional<Duration> timeout) {
+
+        /// A search whose runs may take any time.
+        public Plan(
+                Scenario scenario,
+                List<String> classPath,
+                String replay,
+                Seeds seeds,
+                OptionalLong failures,
+                OptionalLong stable,
+                Optional<Duration> budget,
+                Probability recheck) {
+            this(
+                    scenario,
+                    classPath,
+                    replay,
+                    seeds,
+                    failures,
+                    stable,
+                    budget,
+                    recheck,
+                    Optional.empty());
+        }
+
+        /// What the folder of the search keeps of it: all that its runs depend on, but for their
+        /// seeds.
+        public String text(String version) {
+            return "# by faultline " + version + "\n" + ScenarioWriter.write(scenario);
+        }
+    }
+
+    public Search(Plan plan) {
+        this.plan = plan;
+        this.text = ScenarioWriter.write(plan.scenario());
+    }
+
+    public Plan plan() {
+        return plan;
+    }
+
+    /// The summary of all that is counted.
+    public synchronized Summary summary() {
+        mergeMeasurements();
+        return summary;
+    }
+
+    /// What was found so far, of a search that goes on.
+    ///
+    /// @param version the version of the product
+    /// @param howFar how far it is, in words
+    /// @param folder where it is kept
+    public String page(String version, String howFar, Path folder) {
+        SearchReport found;
+        synchronized (this) {
+            found = new SearchReport(this, Ending.INTERRUPTED, version);
+        }
+        return new SearchPage(found, Optional.of(folder), Optional.of(howFar)).html();
+    }
+
+    /// What was new when, in the order in which runs are counted.
+    public synchronized List<News> news() {
+        return List.copyOf(news);
+    }
+
+    /// How many of the runs that are counted failed.
+    public synchronized long failures() {
+        return summary.failures();
+    }
+
+    /// How many signatures those that are not clean have.
+    public synchronized int signatures() {
+        return summary.groups().size();
+    }
+
+    @Override
+    public Iterable<Task> next() {
+        if (isPlanned) {
+            return List.of();
+        }
+        isPlanned = true;
+        return () ->
+                StreamSupport.stream(plan.seeds().spliterator(), false).map(this::task).iterator();
+    }
+
+    private Task task(long seed) {
+        boolean twice = Task.isSampled(seed, plan.recheck());
+        return new Task(
+                0,
+                text,
+                plan.classPath(),
+                plan.replay(),
+                seed,
+                twice,
+                Alteration.NONE,
+                Optional.of(new Task.InSearch(plan.timeout().map(Duration::toMillis))));
+    }
+
+    @Override
+    public synchronized Optional<Ending> learn(Supplier<RunRecord> run) {
+        var record = run.get();
+        var brought = News.of(record, summary);
+        if (brought.isNothing()) {
+            withoutNews++;
+        } else {
+            withoutNews = 0;
+            news.add(brought);
+        }
+        var one = Summary.of(record);
+        summary = summary.merge(one.withoutMeasurements());
+        unmerged.add(one);
+        if (unmerged.size() == BATCH) {
+            mergeMeasurements();
+        }
+        if (plan.failures().isPresent() && summary.failures() >= plan.failures().getAsLong()) {
+            return Optional.of(Ending.FAILURES);
+        }
+        return plan.stable().isPresent() && withoutNews >= plan.stable().getAsLong()
+                ? Optional.of(Ending.STABLE)
+                : Optional.empty();
+    }
+
+    /// Takes in the measurements of the runs counted last. One by one, each would cost as much as
+    /// all those before it together take up.
+    private void mergeMeasurements() {
+        summary = summary.withMeasurementsOf(unmerged);
+        unmerged.clear();
+    }
+}

@@ -1,0 +1,401 @@
+package io.faultline.scenario.search;
+
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.CampaignHtml.Banner;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.Coverage;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.shrink.ShrinkPage;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// `summary.html`: a search on one page, in the order of the questions that are asked of it: did
+/// anything fail, in which ways, what was not tried, and would more seeds bring more.
+///
+/// @param report what was found
+/// @param folder where the search is kept, if that is known: the timelines of some failures are
+///   there
+/// @param howFar how far it is, if it goes on
+public record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> howFar) {
+
+    public static final String NAME = "summary.html";
+
+    private static final int MOST_GROUPS = 50;
+    private static final int MOST_NEWS = 200;
+
+    /// That of a search that is over.
+    public SearchPage(SearchReport report) {
+        this(report, Optional.empty(), Optional.empty());
+    }
+
+    /// The page.
+    public String html() {
+        var headline = report.headline();
+        return CampaignHtml.page(
+                capital(headline.word()) + ": " + headline.rest(), howFar, this::fill);
+    }
+
+    private void fill(Html html) {
+        howFar.ifPresentOrElse(
+                words ->
+                        Banner.unfinished("search", report.plan().scenario().name(), words)
+                                .write(counts(), html),
+                () -> banner(html));
+        report.summary()
+                .impact()
+                .table(report.summary().runs())
+                .ifPresent(table -> table.write(html));
+        if (howFar.isEmpty()) {
+            facts(html);
+        }
+        groups(html);
+        assertions(html);
+        found(html);
+        new SpreadTables(report.summary()).write(html);
+        coverage(html);
+        growth(html);
+        if (howFar.isEmpty()) {
+            html.raw("<p class=\"note\">Beside this page: <code>summary.json</code> has ");
+            html.raw("every number, <code>runs.ndjson</code> every run.</p>\n");
+        }
+    }
+
+    private LinkedHashMap<String, Long> counts() {
+        var summary = report.summary();
+        var counts = new LinkedHashMap<String, Long>();
+        counts.put("✗ failed", summary.failures());
+        counts.put("? inconclusive", summary.runs(2));
+        counts.put("✓ clean", summary.runs(0));
+        return counts;
+    }
+
+    private void banner(Html html) {
+        var summary = report.summary();
+        var headline = report.headline();
+        boolean isOver = report.ending() != Campaign.Ending.INTERRUPTED;
+        boolean isClean = summary.exitCode() == 0 && isOver;
+        boolean hasFailures = summary.failures() > 0;
+        new Banner(
+                        hasFailures ? "violated" : isClean ? "held" : "inconclusive",
+                        hasFailures ? '✗' : isClean ? '✓' : '?',
+                        "search",
+                        capital(headline.word()),
+                        headline.rest(),
+                        meaning())
+                .write(counts(), html);
+    }
+
+    /// What the counts come to. What proved nothing says so.
+    private String meaning() {
+        var summary = report.summary();
+        long runs = summary.runs();
+        if (runs == 0) {
+            return "No run was counted: this search proves nothing.";
+        }
+        if (summary.failures() > 0) {
+            return "%s of %s failed, with %s of failures."
+                    .formatted(
+                            Quantity.count(summary.failures()),
+                            Quantity.count(runs, "run"),
+                            Quantity.count(
+                                    report.groups().stream()
+                                            .filter(group -> group.getValue().exitCode() != 2)
+                                            .count(),
+                                    "kind"));
+        }
+        if (summary.runs(2) == runs) {
+            return "None of %s was conclusive: this search proves nothing."
+                    .formatted(Quantity.count(runs, "run"));
+        }
+        return summary.runs(2) > 0
+                ? "No run failed, but %s of %s proved nothing."
+                        .formatted(Quantity.count(summary.runs(2)), Quantity.count(runs, "run"))
+                : report.failureProbability()
+                        .map(share ->
+                                "No run failed, so fewer than %s of all seeds do, at 95 %% confidence."
+                                        .formatted(share.percent().getLast()))
+                        .orElse(
+                                summary.isOneRun()
+                                        ? "No run failed, but all seeds gave the same run."
+                                        : "No run failed.");
+    }
+
+    private void facts(Html html) {
+        var summary = report.summary();
+        var facts = new LinkedHashMap<String, String>();
+        facts.put("Seeds", report.seeds());
+        facts.put("Failing", capital(report.probability()));
+        facts.put(
+                "Repeatable",
+                "%s of %s made twice, of which %s differed"
+                        .formatted(
+                                Quantity.count(summary.twice()),
+                                Quantity.count(summary.runs(), "run"),
+                                Quantity.count(summary.runs(RunRecord.NOT_REPEATABLE))));
+        facts.put("Version", report.version());
+        CampaignHtml.facts(facts, html);
+    }
+
+    private void groups(Html html) {
+        var groups = report.groups();
+        CampaignHtml.section("Failures", html);
+        if (groups.isEmpty()) {
+            html.raw("<div class=\"card\">");
+            html.element("p", report.summary().runs() == 0 ? "Nothing was run." : "None.");
+            html.raw("</div>\n");
+        }
+        groups.stream().limit(MOST_GROUPS).forEach(group -> group(group, html));
+        if (groups.size() > MOST_GROUPS) {
+            html.element(
+                    "p",
+                    "… and "
+                            + Quantity.count(groups.size() - MOST_GROUPS)
+                            + " more kinds of failures, which summary.json has.");
+        }
+    }
+
+    private void assertions(Html html) {
+        var runs = report.summary().assertions().runs();
+        if (runs.isEmpty()) {
+            return;
+        }
+        CampaignHtml.section("Assertions", html);
+        html.raw("<div class=\"card\"><p>Some run must satisfy each of these, or the search is");
+        html.raw(" inconclusive.</p><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
+        html.raw("<th class=\"number\">Runs</th><th>Assertion</th></tr></thead><tbody>");
+        runs.forEach((name, count) -> {
+            html.raw("<tr>");
+            html.number("Runs", count == 0 ? "none" : Quantity.count(count));
+            html.write("<td><code>%s</code></td></tr>", name);
+        });
+        html.raw("</tbody></table></div></div>\n");
+    }
+
+    /// What went wrong beside the failures.
+    private void found(Html html) {
+        if (report.summary().found().isEmpty()) {
+            return;
+        }
+        CampaignHtml.section("Found", html);
+        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
+        html.raw(
+                "<th class=\"number\">Runs</th><th>Finding</th><th>First</th></tr></thead><tbody>");
+        for (var seen : report.found()) {
+            html.raw("<tr>");
+            html.number("Runs", Quantity.count(seen.getValue().count()));
+            html.raw("<td>");
+            html.element("code", seen.getKey());
+            html.raw("</td><td>");
+            html.text(
+                    "With seed "
+                            + seen.getValue().seed()
+                            + " "
+                            + Quantity.inMilliseconds(seen.getValue().sentence())
+                            + ".");
+            html.raw("</td></tr>\n");
+        }
+        html.raw(
+                "</tbody></table></div>\n<p class=\"note\">The scenario says nothing of this, so ");
+        html.raw("these runs did not fail for it. With <code>--strict</code> they do.</p></div>\n");
+    }
+
+    private void group(Map.Entry<String, Summary.Group> entry, Html html) {
+        var group = entry.getValue();
+        boolean isOpen = group.exitCode() == 2;
+        html.raw("<div class=\"card\"><h3><span class=\"badge ");
+        html.raw(isOpen ? "inconclusive" : "violated");
+        html.raw("\">");
+        html.text(Quantity.count(group.count(), "run"));
+        html.raw("</span> ");
+        html.element("code", entry.getKey());
+        html.raw("</h3>\n");
+        var findings = new ArrayList<>(group.findings().entrySet());
+        html.raw("<p>First with seed <b>" + group.seed() + "</b>");
+        html.text(
+                findings.isEmpty()
+                        ? "."
+                        : ": " + Quantity.inMilliseconds(findings.getFirst().getValue()));
+        html.raw("</p>\n");
+        if (findings.size() > 1) {
+            html.raw("<details><summary>");
+            html.text(Quantity.count(findings.size() - 1, "further finding") + " in that run");
+            html.raw("</summary><ul>");
+            for (var finding : findings.subList(1, findings.size())) {
+                html.raw("<li>");
+                html.element("code", finding.getKey());
+                html.text(": " + Quantity.inMilliseconds(finding.getValue()));
+                html.raw("</li>");
+            }
+            html.raw("</ul></details>\n");
+        }
+        var page = FirstTimelines.page(group.seed());
+        if (folder.filter(it -> Files.exists(it.resolve(page))).isPresent()) {
+            html.raw("<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
+        }
+        var run = report.replay(group.seed());
+        CampaignHtml.command("Reproduce", run, html);
+        var shrunk = report.shrunk().get(entry.getKey());
+        if (shrunk != null) {
+            html.raw("<p>The smallest scenario with the same failure needs ");
+            html.text(shrunk.line());
+            html.raw(": <a href=\"");
+            html.raw(SearchReport.folder(group.seed()) + "/" + ShrinkPage.NAME);
+            html.raw("\">what was left out</a>.</p>\n");
+            CampaignHtml.text("Smallest scenario", shrunk.yaml(), html);
+        } else if (report.firstFailures().containsKey(entry.getKey())) {
+            CampaignHtml.command("Shrink", instead(run, "shrink"), html);
+        }
+        html.raw("</div>\n");
+    }
+
+    /// The same run given to another command.
+    private static String instead(String run, String command) {
+        return run.replaceFirst("^(\\S+) run ", "$1 " + command + " ");
+    }
+
+    private void coverage(Html html) {
+        var coverage = report.summary().coverage();
+        var never = report.neverHitTogether();
+        var kinds = new TreeSet<>(coverage.runs().keySet());
+        kinds.addAll(never.keySet());
+        CampaignHtml.section("Faults in each phase of a recovery", html);
+        html.raw("<div class=\"card\">");
+        if (kinds.isEmpty()) {
+            html.raw("<p>No fault was planned, so none met a recovery.</p></div>\n");
+            return;
+        }
+        html.raw(
+                "<p class=\"look\"><b>What to look for.</b> The number of runs in which a kind of"
+                        + " fault ");
+        html.raw("was in effect during a phase of a recovery. A pair with <b>never</b> was not ");
+        html.raw("tested.</p>\n<div class=\"scroll\" tabindex=\"0\">");
+        html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
+        Coverage.phases().forEach(phase -> html.raw("<th scope=\"col\">" + phase + "</th>"));
+        html.raw("</tr></thead><tbody>\n");
+        for (var kind : kinds) {
+            html.raw("<tr>");
+            html.write("<th scope=\"row\">%s</th>", kind);
+            for (var phase : Coverage.phases()) {
+                long runs =
+                        coverage.runs().getOrDefault(kind, new TreeMap<>()).getOrDefault(phase, 0L);
+                double share = (double) runs / Math.max(1, report.summary().runs());
+                html.raw("<td class=\"" + (runs == 0 ? "no" : CampaignHtml.shade(share)) + "\">");
+                html.text(runs == 0 ? "never" : Quantity.count(runs));
+                html.raw("</td>");
+            }
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div></div>\n");
+    }
+
+    private void growth(Html html) {
+        CampaignHtml.section("New findings by seed", html);
+        html.raw("<div class=\"card\">");
+        html.element("p", outlook());
+        var news = report.news();
+        if (news.isEmpty()) {
+            html.raw("</div>\n");
+            return;
+        }
+        html.raw("<div class=\"scroll\"><table class=\"numbers growth\"><thead><tr>");
+        html.raw("<th class=\"number\">Seeds</th><th class=\"number\">Kinds of failures</th>");
+        html.raw("<th></th><th class=\"number\">Pairs of fault and phase</th><th></th>");
+        html.raw("</tr></thead><tbody>\n");
+        long ways = ways(Long.MAX_VALUE);
+        long meetings = meetings(Long.MAX_VALUE);
+        long known = -1;
+        for (long runs : milestones(report.summary().runs())) {
+            if (ways(runs) + meetings(runs) == known && runs < report.summary().runs()) {
+                continue; // Nothing came since the row above.
+            }
+            known = ways(runs) + meetings(runs);
+            html.raw("<tr>");
+            html.number("Seeds", Quantity.count(runs));
+            grown("Kinds of failures", ways(runs), ways, html);
+            grown("Pairs of fault and phase", meetings(runs), meetings, html);
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div>\n<details><summary>All new findings</summary>");
+        html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr>");
+        html.raw("<th class=\"number\">Seed</th><th>New</th></tr></thead><tbody>\n");
+        for (var one : news.subList(0, Math.min(MOST_NEWS, news.size()))) {
+            html.raw("<tr>");
+            html.number("Seed", Long.toString(one.seed()));
+            var all = new ArrayList<>(one.meetings());
+            if (!one.signature().isEmpty()) {
+                all.addFirst(one.signature());
+            }
+            html.element("td", String.join("; ", all));
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div>");
+        if (news.size() > MOST_NEWS) {
+            html.element("p", "… and " + Quantity.count(news.size() - MOST_NEWS) + " more.");
+        }
+        html.raw("</details></div>\n");
+    }
+
+    private static void grown(String column, long number, long all, Html html) {
+        html.number(column, Quantity.count(number));
+        html.raw("<td>");
+        CampaignHtml.bar(all == 0 ? 0 : (double) number / all, html);
+        html.raw("</td>");
+    }
+
+    private String outlook() {
+        var news = report.news();
+        long runs = report.summary().runs();
+        if (news.isEmpty()) {
+            return runs == 0 ? "Nothing was run." : "No seed found anything new.";
+        }
+        long since = runs - news.getLast().runs();
+        var last = "Seed " + news.getLast().seed() + " was the last with something new";
+        return since == 0
+                ? last + " and the last of all, so more seeds may find more."
+                : last + ". " + Quantity.count(since, "seed") + " after it found nothing new.";
+    }
+
+    private long ways(long runs) {
+        return news(runs).stream().filter(one -> !one.signature().isEmpty()).count();
+    }
+
+    private long meetings(long runs) {
+        return news(runs).stream().mapToLong(one -> one.meetings().size()).sum();
+    }
+
+    /// What was new by then.
+    private List<News> news(long runs) {
+        return report.news().stream().takeWhile(one -> one.runs() <= runs).toList();
+    }
+
+    /// 1, 2, 5, 10, 20, … and the last.
+    private static List<Long> milestones(long last) {
+        var milestones = new ArrayList<Long>();
+        for (long power = 1; power < last; power *= 10) {
+            for (long digit : new long[] {1, 2, 5}) {
+                if (digit * power < last) {
+                    milestones.add(digit * power);
+                }
+            }
+        }
+        milestones.add(last);
+        return milestones;
+    }
+
+    private static String capital(String text) {
+        var lower =
+                text.equals(text.toUpperCase(Locale.ROOT)) ? text.toLowerCase(Locale.ROOT) : text;
+        return lower.substring(0, 1).toUpperCase(Locale.ROOT) + lower.substring(1);
+    }
+}

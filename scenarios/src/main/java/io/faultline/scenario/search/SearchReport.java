@@ -1,0 +1,412 @@
+package io.faultline.scenario.search;
+
+import io.faultline.model.Kind;
+import io.faultline.report.JsonResult;
+import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.invariant.Invariant;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.Swarm;
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.Confidence;
+import io.faultline.scenario.campaign.LatencyLog;
+import io.faultline.scenario.campaign.MadeBy;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.shrink.ShrinkReport;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What a search has found, for people and for machines. There is no wall-clock time in it, so
+/// equal searches make equal reports.
+///
+/// @param plan what was searched
+/// @param summary what was found
+/// @param news what was new when, in the order in which runs are counted
+/// @param ending why the search ended
+/// @param version the version of the product
+/// @param shrunk what the first run of each signature was shrunk to, if that was asked for
+public record SearchReport(
+        Search.Plan plan,
+        Summary summary,
+        List<News> news,
+        Campaign.Ending ending,
+        String version,
+        SortedMap<String, ShrinkReport> shrunk) {
+
+    /// Goes up when a reader of the file could break.
+    public static final int SCHEMA_VERSION = 1;
+
+    static final String SHRUNK = "shrunk";
+
+    private static final int BROKEN_OFF = 100;
+    private static final int MOST_FAULTS = 8;
+
+    /// That the seeds of a search make no difference.
+    private static final String ONE_RUN =
+            "all seeds gave the same run, to the nanosecond, so they say as much as one: nothing"
+                + " that happens depends on chance; topology.startJitter=0ms..500ms changes that";
+
+    /// A number above this is a seed, and not a count of seeds.
+    private static final long MOST_MEANT = 1_000_000_000;
+
+    public SearchReport {
+        news = List.copyOf(news);
+        shrunk = Collections.unmodifiableSortedMap(new TreeMap<>(shrunk));
+    }
+
+    /// Before anything is shrunk.
+    public SearchReport(Search search, Campaign.Ending ending, String version) {
+        this(search.plan(), search.summary(), search.news(), ending, version, new TreeMap<>());
+    }
+
+    /// The seeds of the first failure of each signature, the gravest first. What cannot be repeated
+    /// cannot be shrunk, and neither can a run of which nothing is left.
+    public SequencedMap<String, Long> firstFailures() {
+        var seeds = new LinkedHashMap<String, Long>();
+        groups().stream()
+                .filter(group ->
+                        !List.of(2, RunRecord.NOT_REPEATABLE).contains(group.getValue().exitCode()))
+                .filter(group -> !group.getValue().fingerprint().equals(RunRecord.NOTHING))
+                .forEach(group -> seeds.put(group.getKey(), group.getValue().seed()));
+        return seeds;
+    }
+
+    /// Where in the folder of the search the shrunk failure with a seed is.
+    static String folder(long seed) {
+        return SHRUNK + "/seed-" + seed;
+    }
+
+    /// The share of seeds that fail, at a confidence of 95 %; nothing where the search ended
+    /// because of what it had found, since that biases it, found nothing conclusive, or had the
+    /// same run again and again.
+    public Optional<Confidence> failureProbability() {
+        long conclusive = summary.runs() - summary.runs(2);
+        boolean unbiased = ending != Campaign.Ending.FAILURES && ending != Campaign.Ending.STABLE;
+        return unbiased && conclusive > 0 && !summary.isOneRun()
+                ? Optional.of(Confidence.ofShare(summary.failures(), conclusive))
+                : Optional.empty();
+    }
+
+    /// The phases of a recovery in which faults of the scenario were never in effect, by kind.
+    /// Kinds of which it has none and draws none do not count.
+    public SortedMap<String, List<String>> neverHitTogether() {
+        if (plan.scenario().topology().partitions() == 0) {
+            return new TreeMap<>(); // nothing is recovered
+        }
+        var kinds = new TreeSet<>(summary.coverage().runs().keySet());
+        var swarm = plan.scenario().swarm();
+        if (swarm.filter(Swarm::replace).isEmpty()) {
+            plan.scenario().faults().forEach(planned -> kinds.add(Kind.name(planned.fault())));
+        }
+        swarm.filter(draws -> draws.faults() > 0)
+                .ifPresent(draws -> kinds.addAll(draws.permitted()));
+        return summary.coverage().missing(kinds);
+    }
+
+    /// The groups, the gravest first, and the largest of equally grave ones.
+    List<Map.Entry<String, Summary.Group>> groups() {
+        return summary.groups().entrySet().stream()
+                .sorted(
+                        Comparator.<Map.Entry<String, Summary.Group>>comparingInt(
+                                        group -> RunRecord.gravity(group.getValue().exitCode()))
+                                .thenComparing(group -> -group.getValue().count())
+                                .thenComparing(Map.Entry::getKey))
+                .toList();
+    }
+
+    /// What was found beside the failures: the worst for users first, and what most runs have.
+    List<Map.Entry<String, Summary.Seen>> found() {
+        return summary.found().entrySet().stream()
+                .sorted(
+                        Comparator.<Map.Entry<String, Summary.Seen>, Harm>comparing(
+                                        seen -> harmOf(seen.getKey()))
+                                .thenComparing(seen -> -seen.getValue().count())
+                                .thenComparing(Map.Entry::getKey))
+                .toList();
+    }
+
+    static String file(long seed) {
+        return folder(seed) + "/shrunk.yaml";
+    }
+
+    String replay(long seed) {
+        return plan.replay() + " --seed " + seed;
+    }
+
+    /// All latencies, over all seeds.
+    public LatencyLog latencies() {
+        return LatencyLog.of(version, summary.measurements());
+    }
+
+    /// It as JSON that people can read.
+    public String json() {
+        var runs =
+                new JsonObject()
+                        .with("all", summary.runs())
+                        .with("clean", summary.runs(0))
+                        .with("failed", summary.failures())
+                        .with("inconclusive", summary.runs(2))
+                        .with("vacuous", summary.vacuous())
+                        .with("madeTwice", summary.twice())
+                        .with("notRepeatable", summary.runs(RunRecord.NOT_REPEATABLE));
+        return new JsonObject()
+                .with("schemaVersion", SCHEMA_VERSION)
+                .with("version", version)
+                .with("scenario", plan.scenario().name())
+                .with("seeds", plan.seeds().toString())
+                .with("ended", ending)
+                .with("passed", summary.exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
+                .with("exitCode", summary.exitCode())
+                .with("runs", runs)
+                .with("impact", summary.impact().json())
+                .with("groups", groups().stream().map(it -> json(it.getKey(), it.getValue())))
+                .with("found", found().stream().map(it -> json(it.getKey(), it.getValue())))
+                .with("assertions", summary.assertions().json())
+                .with(
+                        "failureProbability",
+                        failureProbability()
+                                .map(it ->
+                                        new JsonObject()
+                                                .with("confidence", 0.95)
+                                                .with("low", it.low())
+                                                .with("high", it.high())))
+                .with(
+                        "coverage",
+                        new JsonObject()
+                                .with("runs", summary.coverage().runs())
+                                .with("never", neverHitTogether()))
+                .with("metrics", JsonResult.measurements(summary.measurements()))
+                .text();
+    }
+
+    private JsonObject json(String signature, Summary.Group group) {
+        var smallest = Optional.ofNullable(shrunk.get(signature));
+        return new JsonObject()
+                .with("signature", signature)
+                .with("count", group.count())
+                .with("exitCode", group.exitCode())
+                .with("firstSeed", group.seed())
+                .with("firstSeedText", Long.toString(group.seed()))
+                .with("fingerprint", group.fingerprint())
+                .with("findings", group.findings())
+                .with("replay", replay(group.seed()))
+                .with("shrunk", smallest.map(_ -> file(group.seed())))
+                .with("needed", smallest.map(ShrinkReport::line));
+    }
+
+    private JsonObject json(String name, Summary.Seen seen) {
+        return new JsonObject()
+                .with("name", name)
+                .with("count", seen.count())
+                .with("firstSeed", seen.seed())
+                .with("firstSeedText", Long.toString(seen.seed()))
+                .with("sentence", seen.sentence())
+                .with("replay", replay(seen.seed()));
+    }
+
+    /// It on one screen, unless there are many groups.
+    public String text() {
+        var lines = new ArrayList<String>();
+        lines.add(headline().word() + "  " + headline().rest());
+        lines.add("");
+        summary.impact()
+                .table(summary.runs())
+                .ifPresent(table -> {
+                    lines.addAll(table.lines(MOST_FAULTS, "summary.html"));
+                    lines.add("");
+                });
+        lines.add("seeds          " + seeds());
+        lines.add(
+                "runs           %s clean, %s failed, %s inconclusive"
+                        .formatted(
+                                Quantity.count(summary.runs(0)),
+                                Quantity.count(summary.failures()),
+                                Quantity.count(summary.runs(2))));
+        long different = summary.runs(RunRecord.NOT_REPEATABLE);
+        lines.add(
+                "repeatable     %s%s made twice, and %s"
+                                .formatted(
+                                        Quantity.count(summary.twice(), "run"),
+                                        summary.twice() == 1 ? " was" : " were",
+                                        different == 0
+                                                ? "none differed"
+                                                : Quantity.count(different) + " differed")
+                        + (wereFailuresRerun()
+                                ? "; the first failure of each kind was rerun in a fresh JVM"
+                                : ""));
+        summary.assertions().sentence().ifPresent(it -> lines.add("assertions     " + it));
+        lines.add("failing seeds  " + probability());
+        if (!neverHitTogether().isEmpty()) {
+            lines.add("never hit together: " + apart());
+        }
+        for (var entry : groups()) {
+            var group = entry.getValue();
+            lines.add("");
+            lines.add(Quantity.count(group.count()) + " × " + entry.getKey());
+            group.findings().entrySet().stream()
+                    .limit(1)
+                    .forEach(finding ->
+                            lines.add(
+                                    "    seed %s: %s"
+                                            .formatted(
+                                                    group.seed(),
+                                                    brokenOff(
+                                                            finding.getValue(),
+                                                            plan.scenario().programs().isPresent()
+                                                                    || new Signature(entry.getKey())
+                                                                            .isProvisional()))));
+            lines.add("    reproduce: " + replay(group.seed()));
+            if (shrunk.containsKey(entry.getKey())) {
+                lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
+                lines.add("    shrunk:    " + file(group.seed()));
+            }
+        }
+        if (!summary.found().isEmpty()) {
+            lines.add("");
+            lines.add("found beside that (--strict fails on it)");
+            for (var seen : found()) {
+                lines.add(
+                        "  %s × %s, as with seed %s %s"
+                                .formatted(
+                                        Quantity.count(seen.getValue().count()),
+                                        seen.getKey(),
+                                        seen.getValue().seed(),
+                                        brokenOff(
+                                                seen.getValue().sentence(),
+                                                seen.getKey()
+                                                        .equals(
+                                                                Occurrence.UNCAUGHT_EXCEPTION
+                                                                        .label()))));
+            }
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// Earlier releases did not rerun theirs.
+    private boolean wereFailuresRerun() {
+        return plan.scenario().programs().isPresent()
+                && !firstFailures().isEmpty()
+                && MadeBy.read(version).versions().size() == 1;
+    }
+
+    /// Which kinds of faults never hit which phases of recoveries, in a line.
+    private String apart() {
+        var all =
+                neverHitTogether().entrySet().stream()
+                        .map(it -> it.getKey() + " and " + String.join(", ", it.getValue()))
+                        .toList();
+        return all.getFirst()
+                + (all.size() == 1
+                        ? ""
+                        : "; so with %s (coverage.never in summary.json)"
+                                .formatted(Quantity.count(all.size() - 1, "further fault")));
+    }
+
+    /// The first line.
+    ///
+    /// @param word what came of the search
+    /// @param rest the name of the scenario, and how far the word goes
+    record Headline(String word, String rest) {}
+
+    /// What was not finished says so, and is not clean.
+    Headline headline() {
+        var name = plan.scenario().name();
+        var verdict =
+                summary.exitCode() == 0
+                        ? "CLEAN"
+                        : summary.failures() > 0 ? "FAILURES" : "INCONCLUSIVE";
+        if (ending == Campaign.Ending.INTERRUPTED) {
+            return summary.failures() > 0
+                    ? new Headline(verdict, name + ", interrupted")
+                    : new Headline(
+                            "INTERRUPTED",
+                            name + ", " + verdict.toLowerCase(Locale.ROOT) + " so far");
+        }
+        long all = plan.seeds().count();
+        if (ending == Campaign.Ending.BUDGET && all < Long.MAX_VALUE) {
+            return new Headline(
+                    verdict,
+                    "%s, %s of %s only"
+                            .formatted(
+                                    name,
+                                    Quantity.count(summary.runs()),
+                                    Quantity.count(all, "seed")));
+        }
+        return new Headline(verdict, name + (isOneSeed() ? ", one seed only" : ""));
+    }
+
+    private boolean isOneSeed() {
+        return plan.seeds().count() == 1 && summary.runs() == 1;
+    }
+
+    /// Which they were. A number by itself is one seed, which may not be what was meant by it.
+    String seeds() {
+        if (!isOneSeed()) {
+            return "%s, of which %s counted: %s"
+                    .formatted(plan.seeds(), Quantity.count(summary.runs()), ending.sentence());
+        }
+        long seed = plan.seeds().iterator().next();
+        var one = "one was run, number " + seed;
+        return seed > 1 && seed <= MOST_MEANT
+                ? one + "; " + Quantity.count(seed) + " seeds are --seeds 1.." + seed
+                : one;
+    }
+
+    String probability() {
+        return failureProbability()
+                .map(this::interval)
+                .orElse(
+                        summary.isOneRun()
+                                ? ONE_RUN
+                                : summary.runs() == summary.runs(2)
+                                        ? "nothing is known, since no run was conclusive"
+                                        : "not estimated, since the search ended because of what it"
+                                                + " found");
+    }
+
+    private String interval(Confidence bounds) {
+        var ends = bounds.percent();
+        if (summary.failures() == 0) {
+            return "%s: fewer than %s fail, at 95 %% confidence"
+                    .formatted(
+                            Quantity.count(summary.runs(0), "clean independent seed"),
+                            ends.getLast());
+        }
+        return bounds.high() == 1
+                ? "more than %s of all fail, at 95 %% confidence".formatted(ends.getFirst())
+                : "between %s and %s of all fail, at 95 %% confidence".formatted(ends.toArray());
+    }
+
+    /// @param isLong whether it quotes a program, or ends with a remedy
+    private static String brokenOff(String exact, boolean isLong) {
+        var sentence = Quantity.inMilliseconds(exact);
+        int most = isLong ? 3 * BROKEN_OFF : BROKEN_OFF;
+        return sentence.length() <= most ? sentence : sentence.substring(0, most) + " …";
+    }
+
+    /// What something does to users, by the name of the diagnosis or the promise.
+    private static Harm harmOf(String name) {
+        return Diagnosis.named(name)
+                .map(kind -> kind.harm(name.replaceFirst("^[^{]*\\{?([^}]*)}?$", "$1")))
+                .or(() ->
+                        Invariant.promises().stream()
+                                .filter(promise -> promise.key().equals(name))
+                                .flatMap(promise -> promise.harm().stream())
+                                .findFirst())
+                .orElse(Harm.RISK);
+    }
+}

@@ -1,0 +1,262 @@
+package io.faultline.scenario.search;
+
+import io.faultline.model.Changed;
+import io.faultline.report.impact.ImpactDistribution;
+import io.faultline.report.metric.Measurement;
+import io.faultline.scenario.campaign.Coverage;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.SearchAssertions;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What is known of many runs together. Summaries merge in any order and grouping, so parts of a
+/// campaign may be summed up wherever they are made.
+///
+/// @param exitCodes how many runs ended with each exit code
+/// @param groups the runs that are not clean, by signature
+/// @param found what else went wrong, of which the scenario says nothing, by name
+/// @param coverage which faults and phases were hit together, in how many runs
+/// @param measurements what the metrics found in all runs together, by name
+/// @param spreads how the metrics vary from run to run, by name
+/// @param vacuous how many runs were inconclusive only because of what they did not exercise
+/// @param twice how many runs were made twice and compared
+/// @param fingerprints those of the runs, of which two say that not all are alike; no more are kept
+/// @param assertions how many runs satisfied the assertions that are left to a search
+/// @param impact what the faults cost, in the runs that recorded it
+public record Summary(
+        SortedMap<Integer, Long> exitCodes,
+        SortedMap<String, Group> groups,
+        SortedMap<String, Seen> found,
+        Coverage coverage,
+        SequencedMap<String, Measurement> measurements,
+        SequencedMap<String, Spread> spreads,
+        long vacuous,
+        long twice,
+        SortedSet<String> fingerprints,
+        SearchAssertions assertions,
+        ImpactDistribution impact) {
+
+    private static final int MOST_FINGERPRINTS = 2;
+
+    /// No runs.
+    public static final Summary EMPTY =
+            new Summary(
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    Coverage.NONE,
+                    new LinkedHashMap<>(),
+                    new LinkedHashMap<>(),
+                    0,
+                    0,
+                    new TreeSet<>(),
+                    SearchAssertions.NONE,
+                    ImpactDistribution.EMPTY);
+
+    /// Runs with one signature.
+    ///
+    /// @param count how many they are
+    /// @param exitCode the exit code of the run with the lowest seed
+    /// @param seed the lowest seed
+    /// @param fingerprint the fingerprint of that run
+    /// @param findings what was found in that run, by judgement
+    public record Group(
+            long count,
+            int exitCode,
+            long seed,
+            String fingerprint,
+            SequencedMap<String, String> findings) {
+
+        Group merge(Group other) {
+            var first = seed <= other.seed ? this : other;
+            return new Group(
+                    count + other.count,
+                    first.exitCode,
+                    first.seed,
+                    first.fingerprint,
+                    first.findings);
+        }
+    }
+
+    /// What was found in some runs.
+    ///
+    /// @param count how many they are
+    /// @param seed the lowest seed
+    /// @param sentence what happened in that run
+    public record Seen(long count, long seed, String sentence) {
+
+        Seen merge(Seen other) {
+            var first = seed <= other.seed ? this : other;
+            return new Seen(count + other.count, first.seed, first.sentence);
+        }
+    }
+
+    public Summary {
+        exitCodes = Collections.unmodifiableSortedMap(new TreeMap<>(exitCodes));
+        groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
+        found = Collections.unmodifiableSortedMap(new TreeMap<>(found));
+        measurements = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(measurements));
+        spreads = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(spreads));
+        fingerprints = Collections.unmodifiableSortedSet(new TreeSet<>(fingerprints));
+    }
+
+    /// The summary of one run.
+    public static Summary of(RunRecord record) {
+        var exitCodes = new TreeMap<Integer, Long>();
+        exitCodes.put(record.exitCode(), 1L);
+        var groups = new TreeMap<String, Group>();
+        if (!record.signature().isClean()) {
+            groups.put(
+                    record.signature().text(),
+                    new Group(
+                            1,
+                            record.exitCode(),
+                            record.seed(),
+                            record.fingerprint(),
+                            record.findings()));
+        }
+        var found = new TreeMap<String, Seen>();
+        record.found()
+                .forEach((name, sentence) -> found.put(name, new Seen(1, record.seed(), sentence)));
+        var spreads = new LinkedHashMap<String, Spread>();
+        record.measurements()
+                .forEach((name, measurement) ->
+                        Spread.of(record.seed(), measurement)
+                                .ifPresent(spread -> spreads.put(name, spread)));
+        return new Summary(
+                exitCodes,
+                groups,
+                found,
+                record.coverage(),
+                record.measurements(),
+                spreads,
+                record.vacuous() ? 1 : 0,
+                record.twice() ? 1 : 0,
+                new TreeSet<>(Set.of(record.fingerprint())),
+                record.assertions(),
+                record.impact()
+                        .map(it -> ImpactDistribution.of(record.seed(), it))
+                        .orElse(ImpactDistribution.EMPTY));
+    }
+
+    /// The summary of the runs of both.
+    public Summary merge(Summary other) {
+        var exitCodes = new TreeMap<>(this.exitCodes);
+        other.exitCodes.forEach((code, count) -> exitCodes.merge(code, count, Long::sum));
+        var groups = new TreeMap<>(this.groups);
+        other.groups.forEach((signature, group) -> groups.merge(signature, group, Group::merge));
+        var found = new TreeMap<>(this.found);
+        other.found.forEach((name, seen) -> found.merge(name, seen, Seen::merge));
+        return new Summary(
+                exitCodes,
+                groups,
+                found,
+                coverage.merge(other.coverage),
+                merged(List.of(this, other), Summary::measurements, Measurement::merge),
+                merged(List.of(this, other), Summary::spreads, Spread::merge),
+                vacuous + other.vacuous,
+                twice + other.twice,
+                both(fingerprints, other.fingerprints),
+                assertions.merge(other.assertions),
+                ImpactDistribution.merge(List.of(impact, other.impact)));
+    }
+
+    private static SortedSet<String> both(SortedSet<String> some, SortedSet<String> others) {
+        return Stream.concat(some.stream(), others.stream())
+                .distinct()
+                .sorted()
+                .limit(MOST_FINGERPRINTS)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// Whether there are several runs, and each is like the others to the nanosecond: their seeds
+    /// make no difference.
+    public boolean isOneRun() {
+        return runs() > 1
+                && fingerprints.size() == 1
+                && !fingerprints.first().equals(RunRecord.NOTHING);
+    }
+
+    /// The same, but nothing is known of what metrics found.
+    Summary withoutMeasurements() {
+        var nothing = new LinkedHashMap<>();
+        return Changed.in(
+                this,
+                "measurements",
+                nothing,
+                "spreads",
+                nothing,
+                "impact",
+                ImpactDistribution.EMPTY);
+    }
+
+    /// The same with what metrics found in further runs that are counted already.
+    Summary withMeasurementsOf(List<Summary> others) {
+        var all = new ArrayList<>(List.of(this));
+        all.addAll(others);
+        return Changed.in(
+                this,
+                "measurements",
+                merged(all, Summary::measurements, Measurement::merge),
+                "spreads",
+                merged(all, Summary::spreads, Spread::merge),
+                "impact",
+                ImpactDistribution.merge(all.stream().map(Summary::impact).toList()));
+    }
+
+    private static <T> SequencedMap<String, T> merged(
+            List<Summary> summaries,
+            Function<Summary, SequencedMap<String, T>> part,
+            Function<List<T>, T> merge) {
+        var parts = new LinkedHashMap<String, List<T>>();
+        for (var summary : summaries) {
+            part.apply(summary)
+                    .forEach((name, one) ->
+                            parts.computeIfAbsent(name, _ -> new ArrayList<>()).add(one));
+        }
+        var merged = new LinkedHashMap<String, T>();
+        parts.forEach((name, list) ->
+                merged.put(name, list.size() == 1 ? list.getFirst() : merge.apply(list)));
+        return merged;
+    }
+
+    public long runs() {
+        return exitCodes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /// How many runs ended with an exit code.
+    public long runs(int exitCode) {
+        return exitCodes.getOrDefault(exitCode, 0L);
+    }
+
+    /// How many runs failed: neither clean nor inconclusive.
+    public long failures() {
+        return runs() - runs(0) - runs(2);
+    }
+
+    /// The exit code of all runs together; 2 if there were none, or if none satisfied an assertion.
+    public int exitCode() {
+        int ofRuns = exitCodes.keySet().stream().reduce(RunRecord::worse).orElse(2);
+        return assertions.unsatisfied().isEmpty() ? ofRuns : RunRecord.worse(ofRuns, 2);
+    }
+
+    /// The exit code of all runs together if a run may prove nothing; 2 if there were none.
+    public int exitCodeAllowingVacuous() {
+        return exitCodes.keySet().stream()
+                .map(code -> code == 2 && runs(2) == vacuous ? 0 : code)
+                .reduce(RunRecord::worse)
+                .orElse(2);
+    }
+}

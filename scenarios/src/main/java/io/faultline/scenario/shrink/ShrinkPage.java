@@ -1,0 +1,178 @@
+package io.faultline.scenario.shrink;
+
+import io.faultline.model.Kind;
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.CampaignHtml.Banner;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.Draft;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.scenario.shrink.ShrinkReport.Row;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// `shrunk.html`: a scenario before and after it was shrunk, on one page.
+///
+/// @param report what came of it
+public record ShrinkPage(ShrinkReport report) {
+
+    public static final String NAME = "shrunk.html";
+
+    private static final String NOTHING = "–";
+
+    /// The page.
+    String html() {
+        var shrunk = report.shrunk();
+        var name = shrunk.original().name() + ", seed " + shrunk.original().seed();
+        return CampaignHtml.page(
+                "shrunk: " + name,
+                html -> {
+                    new Banner(
+                                    "violated",
+                                    '✗',
+                                    "shrunk scenario",
+                                    "Shrunk",
+                                    name,
+                                    shrunk.signature().text())
+                            .write(new LinkedHashMap<>(), html);
+                    CampaignHtml.section("Size", html);
+                    table("", report.rows(), html);
+                    html.write(
+                            "<p class=\"note\">%s</p>",
+                            "Found in "
+                                    + Quantity.count(shrunk.runs(), "run")
+                                    + (shrunk.complete()
+                                            ? "; nothing more can be left out."
+                                            : "; the time was over before all was tried, so"
+                                                    + " more may be left out."));
+                    html.raw("\n");
+                    smallest(html);
+                    leftOut(html);
+                });
+    }
+
+    private void smallest(Html html) {
+        CampaignHtml.section("The smallest scenario", html);
+        html.raw("<div class=\"card\">");
+        CampaignHtml.text("Smallest scenario", report.yaml(), html);
+        html.raw("<p>It is in the file <code>shrunk.yaml</code> beside this page; in its folder, ");
+        html.raw("this runs it:</p>\n");
+        CampaignHtml.command("Run", "faultline run shrunk.yaml", html);
+        html.raw("<details><summary>The same as a JUnit test</summary>");
+        CampaignHtml.text("Test", report.test(), html);
+        html.raw("</details></div>\n");
+    }
+
+    private void leftOut(Html html) {
+        var before = report.shrunk().original();
+        var after = report.shrunk().scenario();
+        CampaignHtml.section("Removed", html);
+        var struck =
+                compared(
+                        counts(before.faults().stream().map(fault -> Kind.name(fault.fault()))),
+                        counts(after.faults().stream().map(fault -> Kind.name(fault.fault()))),
+                        "0");
+        var scripted =
+                compared(
+                        counts(before.script().stream().map(action -> Kind.name(action.action()))),
+                        counts(after.script().stream().map(action -> Kind.name(action.action()))),
+                        "0");
+        var settings = compared(settings(before), settings(after), NOTHING);
+        if (struck.isEmpty() && scripted.isEmpty() && settings.isEmpty()) {
+            html.raw("<div class=\"card\"><p>Nothing could be left out.</p></div>\n");
+        }
+        table("Faults", struck, html);
+        table("Scripted actions", scripted, html);
+        table("Settings, with their defaults where they are not needed", settings, html);
+        html.raw("<div class=\"card\"><details><summary>The scenario before, with every default ");
+        html.raw("spelled out</summary>");
+        CampaignHtml.text("Scenario before", ScenarioWriter.write(before), html);
+        html.raw("</details></div>\n");
+    }
+
+    private static void table(String title, List<Row> rows, Html html) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        html.raw("<div class=\"card\">");
+        if (!title.isEmpty()) {
+            html.element("h3", title);
+        }
+        html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr><th></th>");
+        html.raw("<th class=\"number\">Before</th><th class=\"number\">Needed</th></tr></thead>");
+        html.raw("<tbody>\n");
+        for (var row : rows) {
+            html.raw("<tr>");
+            html.element("td", row.what());
+            html.number("Before", row.before());
+            html.number("Needed", row.after());
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div></div>\n");
+    }
+
+    /// What is not the same before and after.
+    private static List<Row> compared(
+            SequencedMap<String, String> before, SequencedMap<String, String> after, String none) {
+        var rows = new ArrayList<Row>();
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .forEach(what -> {
+                    var old = before.getOrDefault(what, none);
+                    var now = after.getOrDefault(what, none);
+                    if (!old.equals(now)) {
+                        rows.add(new Row(what, old, now));
+                    }
+                });
+        return rows;
+    }
+
+    private static SequencedMap<String, String> counts(Stream<String> kinds) {
+        var counts = new LinkedHashMap<String, Integer>();
+        kinds.forEach(kind -> counts.merge(kind, 1, Integer::sum));
+        var texts = new LinkedHashMap<String, String>();
+        counts.forEach((kind, count) -> texts.put(kind, Integer.toString(count)));
+        return texts;
+    }
+
+    /// The settings by their paths, defaults included. Of what a list has, only texts have no
+    /// settings of their own.
+    private static SequencedMap<String, String> settings(Scenario scenario) {
+        var draft = Draft.of(ScenarioWriter.write(scenario.withoutParams()));
+        var settings = new LinkedHashMap<String, String>();
+        for (var path : draft.paths()) {
+            boolean isSetting = path.steps().stream().allMatch(String.class::isInstance);
+            if (isSetting && !path.isBelow("faults") && !path.isBelow("script")) {
+                draft.at(path)
+                        .flatMap(ShrinkPage::text)
+                        .ifPresent(text -> settings.put(path.toString(), text));
+            }
+        }
+        return settings;
+    }
+
+    private static Optional<String> text(Yaml value) {
+        return switch (value) {
+            case Scalar scalar -> Optional.of(scalar.text());
+            case Sequence(_, var items) when items.stream().allMatch(Scalar.class::isInstance) ->
+                    Optional.of(
+                                    items.stream()
+                                            .map(item -> ((Scalar) item).text())
+                                            .collect(Collectors.joining(", ")))
+                            .filter(texts -> !texts.isEmpty());
+            case Sequence(_, var items) -> Optional.of(Quantity.count(items.size(), "entry"));
+            case Mapping _ -> Optional.empty();
+        };
+    }
+}

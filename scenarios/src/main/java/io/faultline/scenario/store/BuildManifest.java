@@ -1,0 +1,229 @@
+package io.faultline.scenario.store;
+
+import io.faultline.report.WholeFile;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Printable;
+import io.faultline.scenario.ProgramInput;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.DamagedResults;
+import io.faultline.scenario.campaign.Fields;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/// The hashes of the jars, classes, sources and files that runs depend on, as `inputs.json` stores
+/// them beside the results. A scenario names these only by path.
+///
+/// @param files empty for a model without custom classes
+public record BuildManifest(List<Entry> files) {
+
+    static final String NAME = "inputs.json";
+
+    private static final int NAMED = 3;
+
+    /// A file.
+    ///
+    /// @param name what it is to the scenario; the same on every machine
+    /// @param path where it was, for messages
+    public record Entry(String name, String path, String sha256) {
+        private List<String> identity() {
+            return List.of(name, sha256);
+        }
+    }
+
+    /// The inputs of some scenarios as they are now.
+    public static BuildManifest of(Stream<Scenario> scenarios) {
+        return new BuildManifest(
+                scenarios
+                        .flatMap(ProgramInput::of)
+                        .distinct()
+                        .flatMap(BuildManifest::entries)
+                        .toList());
+    }
+
+    private static Stream<Entry> entries(ProgramInput input) {
+        var root = input.place();
+        return Files.isDirectory(root)
+                ? below(root).stream().sorted().map(file -> entry(input, root, file))
+                : Stream.of(entry(input, root.getParent(), root));
+    }
+
+    private static Entry entry(ProgramInput input, Path root, Path file) {
+        var here = Path.of("").toAbsolutePath();
+        return new Entry(
+                input.role() + "/" + root.relativize(file),
+                (file.startsWith(here) ? here.relativize(file) : file).toString(),
+                hash(file));
+    }
+
+    /// A directory of a project may contain its repository and Faultline's own results, which
+    /// change without the build changing.
+    private static List<Path> below(Path root) {
+        var found = new ArrayList<Path>();
+        var visitor =
+                new SimpleFileVisitor<Path>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path directory, BasicFileAttributes ignored) {
+                        return !directory.equals(root)
+                                        && (directory.endsWith(".git") || hasResults(directory))
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                        if (attributes.isRegularFile()
+                                && Files.isReadable(file)
+                                && !isIndexOfResults(file)) {
+                            found.add(file);
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException e) {
+                        return FileVisitResult.CONTINUE;
+                    }
+                };
+        try {
+            Files.walkFileTree(
+                    root, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
+            return found;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean hasResults(Path directory) {
+        return Stream.of(CampaignFolder.Kind.values())
+                .anyMatch(kind -> Files.exists(directory.resolve(kind.plan())));
+    }
+
+    private static boolean isIndexOfResults(Path file) {
+        return file.getParent().endsWith("out")
+                && file.getFileName().toString().startsWith("index.");
+    }
+
+    private static String hash(Path file) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256");
+            if (!file.toString().endsWith(".jar") || !addEntries(file, digest)) {
+                try (var in = new DigestInputStream(Files.newInputStream(file), digest)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    /// A jar counts by the names, sizes and checksums of its entries, so building the same classes
+    /// again changes nothing, and large jars take no time.
+    ///
+    /// @return whether it is a jar
+    private static boolean addEntries(Path file, MessageDigest digest) throws IOException {
+        try (var jar = new ZipFile(file.toFile())) {
+            jar.stream()
+                    .sorted(Comparator.comparing(ZipEntry::getName))
+                    .map(it -> it.getName() + " " + it.getSize() + " " + it.getCrc() + "\n")
+                    .forEach(line -> digest.update(line.getBytes(StandardCharsets.UTF_8)));
+            return true;
+        } catch (ZipException _) {
+            return false;
+        }
+    }
+
+    /// The one that is stored with some results; none if an earlier release wrote them, or if they
+    /// have no inputs.
+    ///
+    /// @throws DamagedResults if it cannot be read
+    public static Optional<BuildManifest> in(Path folder) throws IOException {
+        var file = folder.resolve(NAME);
+        try {
+            return Files.exists(file)
+                    ? Optional.of(Fields.read(Files.readString(file)).as(BuildManifest.class))
+                    : Optional.empty();
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw new DamagedResults(file, "it is not a list of files and their hashes");
+        }
+    }
+
+    /// Stores it with some results, instead of the one that is there.
+    public void write(Path folder) throws IOException {
+        var file = folder.resolve(NAME);
+        if (files.isEmpty()) {
+            Files.deleteIfExists(file);
+        } else {
+            var json = new JsonObject().with("schemaVersion", 1).with("files", files);
+            WholeFile.writeDurably(file, json::write);
+        }
+    }
+
+    /// The files of two builds: no single build matches it.
+    public BuildManifest and(BuildManifest other) {
+        return new BuildManifest(
+                Stream.concat(files.stream(), other.files.stream()).distinct().toList());
+    }
+
+    /// What is different in a later build, as in `lib/server.jar has changed`; nothing if it is the
+    /// same build, wherever its files are now.
+    public Optional<String> changesIn(BuildManifest later) {
+        var changes = new LinkedHashMap<String, String>();
+        var names = names();
+        var laterNames = later.names();
+        for (var file : later.without(this)) {
+            changes.put(
+                    file.name,
+                    file.path + (names.contains(file.name) ? " has changed" : " is new"));
+        }
+        for (var file : without(later)) {
+            changes.putIfAbsent(
+                    file.name,
+                    file.path
+                            + (laterNames.contains(file.name)
+                                    ? " has changed"
+                                    : " is no longer used"));
+        }
+        var named = changes.values().stream().limit(NAMED).collect(Collectors.joining(", "));
+        var more = changes.size() > NAMED ? " (and " + (changes.size() - NAMED) + " more)" : "";
+        return Optional.of(Printable.of(named + more)).filter(_ -> !changes.isEmpty());
+    }
+
+    private Set<String> names() {
+        return files.stream().map(Entry::name).collect(Collectors.toSet());
+    }
+
+    private List<Entry> without(BuildManifest other) {
+        var known = other.files.stream().map(Entry::identity).collect(Collectors.toSet());
+        return files.stream().filter(file -> !known.contains(file.identity())).toList();
+    }
+}

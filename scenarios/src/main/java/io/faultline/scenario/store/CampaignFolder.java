@@ -1,0 +1,300 @@
+package io.faultline.scenario.store;
+
+import io.faultline.report.WholeFile;
+import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.FileText;
+import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.campaign.FolderLock;
+import io.faultline.scenario.campaign.LatencyLog;
+import io.faultline.scenario.campaign.MadeBy;
+import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.search.SearchPage;
+import io.faultline.scenario.search.SearchReport;
+import io.faultline.scenario.search.Shrinks;
+import io.faultline.scenario.sweep.SweepPage;
+import io.faultline.scenario.sweep.SweepReport;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The files of a campaign: what is run, `runs.ndjson` with every run as it was made, and what came
+/// of it. docs/reference/files.md describes them.
+///
+/// Runs are appended. Every other file appears at once and whole, under its name or not at all. The
+/// results that say how the campaign ended are written last.
+///
+/// @param path where they are
+/// @param kind what sort of campaign it is
+public record CampaignFolder(Path path, Kind kind) {
+
+    static final String RUNS = "runs.ndjson";
+
+    /// What sort of campaign it is.
+    public enum Kind {
+        SEARCH(
+                "scenario.resolved.yaml",
+                "summary.json",
+                "summary.txt",
+                LatencyLog.NAME,
+                SearchPage.NAME),
+        SWEEP(
+                "plan.ndjson",
+                "sweep.json",
+                "runs.csv",
+                "cells.csv",
+                "samples.csv",
+                LatencyLog.NAME,
+                SweepPage.NAME),
+        TUNE("plan.ndjson", "tune.json", "tuned.yaml", "tune.html");
+
+        private final String plan;
+        private final String results;
+        private final List<String> further;
+
+        /// @param plan the file that says what is run
+        /// @param results the file that says how it ended
+        /// @param further the other files with what came of it
+        Kind(String plan, String results, String... further) {
+            this.plan = plan;
+            this.results = results;
+            this.further = List.of(further);
+        }
+
+        String plan() {
+            return plan;
+        }
+
+        private String inFull(String text) {
+            return this == SEARCH ? PlanText.ofRuns(text) : PlanText.ofSweep(text);
+        }
+
+        /// Where two plans differ first: `'name: a' there, 'name: b' here`.
+        private String difference(String there, String here) {
+            var theirs = sortedOut(there);
+            var ours = sortedOut(here);
+            int i = 0;
+            while (i < Math.min(theirs.size(), ours.size()) && theirs.get(i).equals(ours.get(i))) {
+                i++;
+            }
+            return this == SEARCH
+                    ? "'%s' there, '%s' here".formatted(line(theirs, i), line(ours, i))
+                    : "see line %s of %s".formatted(i + 1, plan);
+        }
+
+        /// The name comes first, since that says most.
+        private static List<String> sortedOut(String text) {
+            return Stream.concat(
+                            text.lines().filter(line -> line.startsWith("name: ")).limit(1),
+                            text.lines())
+                    .toList();
+        }
+
+        private static String line(List<String> lines, int i) {
+            return i < lines.size() ? lines.get(i).replaceFirst("^# ", "").strip() : "";
+        }
+
+        /// What one of it is called.
+        String noun() {
+            return this == TUNE ? "tuning" : toString();
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// The file that says how the campaign ended.
+    public Path results() {
+        return path.resolve(kind.results);
+    }
+
+    /// The page that shows how the campaign ended.
+    public Path page() {
+        return path.resolve(kind.further.getLast());
+    }
+
+    /// Begins a campaign. The runs of one that came to its end are discarded.
+    ///
+    /// @param plan all that the runs depend on, but for their seeds
+    /// @throws IllegalArgumentException if there are runs of one that did not, or results of a
+    ///   single run
+    /// @throws FolderLock.InUse if another command is at work there
+    public RunLog begin(String plan) throws IOException {
+        return alone(() -> {
+            discard();
+            write(kind.plan, FileText.into(path, plan));
+            return RunLog.open(path.resolve(RUNS));
+        });
+    }
+
+    /// A log that has the folder to itself. The folder is taken before anything in it is looked at.
+    private RunLog alone(Opening log) throws IOException {
+        var lock = FolderLock.of(path);
+        try {
+            return log.open().with(lock);
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Opening {
+        RunLog open() throws IOException;
+    }
+
+    /// Makes room for a campaign.
+    private void discard() throws IOException {
+        if (Files.exists(path.resolve(Recorded.RESULT))) {
+            throw new IllegalArgumentException(
+                    path + " has the results of a run; choose another folder with --out");
+        }
+        var runs = path.resolve(RUNS);
+        if (Files.exists(runs) && Files.size(runs) > 0) {
+            if (!isOver()) {
+                throw new IllegalArgumentException(
+                        "%s has the runs of a %s that did not come to its end; %s"
+                                .formatted(path, kind.noun(), whatToDo()));
+            }
+            Files.delete(results());
+            for (var name : kind.further) {
+                Files.deleteIfExists(path.resolve(name));
+            }
+            Shrinks.delete(path);
+            FirstTimelines.delete(path);
+            Files.delete(runs);
+        }
+    }
+
+    /// Goes on with a campaign. It is not over any more, so the file that says how it ended goes.
+    ///
+    /// @param plan as it was begun with
+    /// @throws IllegalArgumentException if there is none, or one of something else
+    /// @throws FolderLock.InUse if another command is at work there
+    public RunLog resume(String plan) throws IOException {
+        check(plan);
+        return alone(() -> {
+            check(plan);
+            RunLog.dropProvisional(path.resolve(RUNS));
+            var log = RunLog.open(path.resolve(RUNS));
+            Files.deleteIfExists(results());
+            add(MadeBy.in(plan));
+            return log;
+        });
+    }
+
+    /// Opens the runs of a campaign, to take them into another one.
+    ///
+    /// @param plan as it was begun with
+    /// @throws IllegalArgumentException if there is none, or one of something else
+    public RunLog open(String plan) throws IOException {
+        check(plan);
+        return RunLog.open(path.resolve(RUNS));
+    }
+
+    /// The versions of Faultline that made the runs.
+    public MadeBy madeBy() throws IOException {
+        return Files.exists(path.resolve(kind.plan)) ? MadeBy.in(plan()) : new MadeBy(List.of());
+    }
+
+    /// Notes that there are runs of other versions, too.
+    public void add(MadeBy others) throws IOException {
+        var all = madeBy().and(others);
+        if (!all.equals(madeBy())) {
+            write(kind.plan, all.into(plan()));
+        }
+    }
+
+    private String plan() throws IOException {
+        return new String(Files.readAllBytes(path.resolve(kind.plan)), StandardCharsets.UTF_8);
+    }
+
+    /// @throws IllegalArgumentException if there is no campaign, or one with another plan
+    public void check(String plan) throws IOException {
+        if (!Files.exists(path.resolve(kind.plan)) || !Files.exists(path.resolve(RUNS))) {
+            throw new IllegalArgumentException("there is no " + kind.noun() + " in " + path);
+        }
+        var there = FileText.outOf(path, MadeBy.without(plan()));
+        var here = MadeBy.without(plan);
+        if (!there.equals(here)) {
+            var then = kind.inFull(there);
+            var now = kind.inFull(here);
+            if (!then.equals(now)) {
+                throw new IllegalArgumentException(
+                        "the %s in %s is another one: %s"
+                                .formatted(kind.noun(), path, kind.difference(then, now)));
+            }
+        }
+    }
+
+    /// Writes what came of a search.
+    public void write(SearchReport report) throws IOException {
+        Shrinks.write(report, path);
+        write("summary.txt", report.text());
+        write(LatencyLog.NAME, report.latencies()::write);
+        write(SearchPage.NAME, new SearchPage(report, Optional.of(path), Optional.empty()).html());
+        write(kind.results, report.json());
+    }
+
+    /// Writes what came of a sweep.
+    ///
+    /// @param samples whether every sample of every run is written, too
+    public void write(SweepReport report, boolean samples) throws IOException {
+        write("runs.csv", report.tables()::writeRuns);
+        write("cells.csv", report.tables()::writeCells);
+        if (samples) {
+            write(LatencyLog.NAME, report.latencies()::write);
+            write("samples.csv", report.tables()::writeSamples);
+        }
+        write(SweepPage.NAME, report.page(Optional.empty()));
+        write(kind.results, report::writeJson);
+    }
+
+    /// Whether there are runs of a campaign in a folder.
+    public static boolean isOne(Path folder) {
+        return Files.exists(folder.resolve(RUNS));
+    }
+
+    /// Writes a file, in place of what was there under its name.
+    public void write(String name, WholeFile.Content content) throws IOException {
+        WholeFile.writeDurably(path.resolve(name), content);
+    }
+
+    private void write(String name, String text) throws IOException {
+        write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private boolean isOver() throws IOException {
+        for (var other : Kind.values()) {
+            var sign = other.plan.equals(kind.plan) ? other.results : other.plan;
+            if (other != kind && Files.exists(path.resolve(sign))) {
+                throw new IllegalArgumentException(
+                        path + " has a " + other.noun() + "; choose another folder with --out");
+            }
+        }
+        try {
+            return Files.exists(results())
+                    && !Fields.read(Files.readString(results()))
+                            .text("ended")
+                            .equals("interrupted");
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw new IllegalArgumentException(
+                    results() + " is damaged, and may be all that is; " + whatToDo(), e);
+        }
+    }
+
+    private String whatToDo() {
+        return "go on with --resume %s, or choose another folder with --out"
+                .formatted(ShellWords.quoted(path.toString()));
+    }
+}

@@ -1,0 +1,481 @@
+package io.faultline.scenario.store;
+
+import io.faultline.model.Kind;
+import io.faultline.report.impact.Impact;
+import io.faultline.report.metric.Statistic;
+import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.FileText;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.campaign.DamagedResults;
+import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.campaign.MadeBy;
+import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.sweep.SweepCells;
+import io.faultline.scenario.sweep.SweepTables;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Runs that were made before, by `run`, `search` or `sweep`, as their files have them. Nothing is
+/// run for it, and nothing in the folder changes, so another program may be writing there.
+///
+/// A number is a metric, if that is one number, or a statistic of it: `detection.latency p99`.
+/// Times are in nanoseconds.
+public final class StoredRuns {
+
+    private static final String SWEEP = "sweep.json";
+    private static final String SUMMARY = "summary.json";
+
+    /// The statistics of samples in `result.json`, by their names there.
+    private static final SequencedMap<String, String> IN_RESULT = new LinkedHashMap<>();
+
+    static {
+        IN_RESULT.put("value", "");
+        IN_RESULT.put("n", " count");
+        IN_RESULT.put("mean", " mean");
+        IN_RESULT.put("p50", " p50");
+        IN_RESULT.put("p90", " p90");
+        IN_RESULT.put("p99", " p99");
+        IN_RESULT.put("p999", " p99.9");
+        IN_RESULT.put("max", " max");
+    }
+
+    private final Path path;
+    private final Made made;
+    private final Predicate<String> wanted;
+    private final SequencedMap<String, Integer> names = new LinkedHashMap<>();
+    private final List<Cell> cells = new ArrayList<>();
+    private String name = "";
+    private MadeBy madeBy = new MadeBy(List.of());
+
+    /// What made the runs.
+    public enum Made {
+        RUN,
+        SEARCH,
+        SWEEP;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// Runs with the same settings.
+    ///
+    /// @param number its position in a sweep, from 0
+    /// @param values the settings that a sweep varies, by their paths
+    /// @param scenario what was run, with nothing left to defaults; empty if that is not known
+    /// @param rows the runs, in the order of their seeds
+    public record Cell(
+            int number, SequencedMap<String, String> values, String scenario, List<Row> rows) {
+
+        public Cell {
+            values = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
+            rows = List.copyOf(rows);
+        }
+
+        /// The values as they are meant, without the quotes that a scenario file needs.
+        public List<String> plainValues() {
+            return values.sequencedValues().stream().map(SweepTables::unquoted).toList();
+        }
+
+        /// Every setting, by its path, as today's version names it; nothing if the scenario is not
+        /// known.
+        public SequencedMap<String, String> settings() {
+            return scenario.isEmpty()
+                    ? new LinkedHashMap<>()
+                    : PlanText.settings(PlanText.inFull(scenario));
+        }
+    }
+
+    /// How a run went.
+    ///
+    /// @param signature what went wrong; empty if nothing did
+    /// @param findings what was found by the judgements that did not hold, by name
+    /// @param numbers by the position of their names; not a number where it has none
+    /// @param impact what its faults cost, if it recorded that
+    public record Row(
+            long seed,
+            Answer answer,
+            int exitCode,
+            String signature,
+            String fingerprint,
+            SequencedMap<String, String> findings,
+            double[] numbers,
+            Optional<Impact> impact) {
+
+        /// Whether it ended neither well nor without a conclusion.
+        public boolean isFailure() {
+            return exitCode != 0 && exitCode != 2;
+        }
+
+        /// Whether it ended without a conclusion.
+        public boolean isOpen() {
+            return exitCode == 2;
+        }
+    }
+
+    private StoredRuns(Path path, Made made, Predicate<String> wanted) {
+        this.path = path;
+        this.made = made;
+        this.wanted = wanted;
+    }
+
+    /// Reads all numbers that there are.
+    ///
+    /// @param path a folder of results, or a file in it
+    public static StoredRuns read(Path path) {
+        return read(path, List.of(), _ -> true);
+    }
+
+    /// Reads some numbers.
+    ///
+    /// @param path a folder of results, or a file in it
+    /// @param further statistics that are wanted beyond the usual ones
+    /// @param wanted whether a number of that name is to be read
+    /// @throws ScenarioException if there are no results
+    /// @throws DamagedResults if they cannot be read
+    public static StoredRuns read(
+            Path path, Collection<Statistic> further, Predicate<String> wanted) {
+        var statistics = new LinkedHashSet<>(SweepCells.STATISTICS);
+        statistics.addAll(further);
+        try {
+            return open(path, statistics, wanted);
+        } catch (IOException e) {
+            throw ScenarioException.missing(path.toString(), "cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static StoredRuns open(
+            Path path, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
+            throws IOException {
+        if (!Files.exists(path)) {
+            throw ScenarioException.missing(path.toString(), "there is no such file or folder");
+        }
+        if (!Files.isDirectory(path)) {
+            return ofFile(path, statistics, wanted);
+        }
+        if (Files.exists(path.resolve(Recorded.RESULT))) {
+            return ofResult(path, path.resolve(Recorded.RESULT), wanted);
+        }
+        if (Files.exists(path.resolve(CampaignFolder.RUNS))) {
+            return ofLog(path, path.resolve(CampaignFolder.RUNS), statistics, wanted);
+        }
+        if (Files.exists(path.resolve(SWEEP))) {
+            return ofSweep(path, path.resolve(SWEEP), wanted);
+        }
+        throw ScenarioException.missing(
+                path.toString(), "this folder has results of neither a run, a search nor a sweep");
+    }
+
+    /// A file may have been taken out of its folder, and may have another name.
+    private static StoredRuns ofFile(
+            Path file, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
+            throws IOException {
+        var folder = file.toAbsolutePath().getParent();
+        var log = folder.resolve(CampaignFolder.RUNS);
+        var ours = List.of(SUMMARY, SWEEP, CampaignFolder.RUNS, CampaignFolder.Kind.SWEEP.plan());
+        if (ours.contains(file.getFileName().toString()) && Files.exists(log)) {
+            return ofLog(file, log, statistics, wanted);
+        }
+        if (file.toString().endsWith(".ndjson")) {
+            return ofLog(file, file, statistics, wanted);
+        }
+        var fields = fields(file);
+        if (fields.values().containsKey("cells")) {
+            return ofSweep(file, file, wanted);
+        }
+        if (fields.values().containsKey("groups")) {
+            throw ScenarioException.missing(
+                    file.toString(),
+                    "has a summary, but no single runs; " + CampaignFolder.RUNS + " has them");
+        }
+        return ofResult(file, file, wanted);
+    }
+
+    private static Fields fields(Path file) throws IOException {
+        try {
+            var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return Fields.read(text);
+        } catch (IllegalArgumentException e) {
+            throw new DamagedResults(file, "it is no JSON object");
+        }
+    }
+
+    private static StoredRuns ofResult(Path path, Path file, Predicate<String> wanted)
+            throws IOException {
+        var runs = new StoredRuns(path, Made.RUN, wanted);
+        var fields = fields(file);
+        try {
+            runs.name = fields.text("scenario");
+            runs.madeBy = MadeBy.read(fields.text("version"));
+            var answer = answer(fields.text("verdict"));
+            var findings = new LinkedHashMap<String, String>();
+            var guilty = new ArrayList<String>();
+            for (var item : fields.list("judgements")) {
+                var judgement = (Fields) item;
+                if (!judgement.flag("passed")) {
+                    findings.put(judgement.text("name"), judgement.text("finding"));
+                }
+                if (answer != Answer.HELD && answer(judgement.text("answer")) == answer) {
+                    guilty.add(judgement.text("name"));
+                }
+            }
+            var numbers = new LinkedHashMap<String, Double>();
+            fields.fields("metrics")
+                    .values()
+                    .forEach((metric, found) -> add(numbers, metric, (Fields) found));
+            var row =
+                    new Row(
+                            fields.number("seed"),
+                            answer,
+                            (int) fields.number("exitCode"),
+                            answer == Answer.HELD
+                                    ? ""
+                                    : Kind.name(answer) + ": " + String.join(", ", guilty),
+                            fields.text("fingerprint"),
+                            findings,
+                            runs.numbers(numbers),
+                            Optional.ofNullable((Fields) fields.values().get("impact"))
+                                    .map(it -> it.as(Impact.class)));
+            var scenario = file.resolveSibling(CampaignFolder.Kind.SEARCH.plan());
+            boolean isOurs = file.getFileName().toString().equals(Recorded.RESULT);
+            var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
+            runs.cells.add(new Cell(0, new LinkedHashMap<>(), text, List.of(row)));
+            return runs;
+        } catch (IllegalArgumentException | ClassCastException e) {
+            throw new DamagedResults(file, "it is no result of a run");
+        }
+    }
+
+    /// A share of nothing is no number.
+    private static void add(SequencedMap<String, Double> numbers, String metric, Fields found) {
+        if (!Long.valueOf(0).equals(found.values().get("of"))) {
+            IN_RESULT.forEach((name, statistic) -> {
+                if (found.values().get(name) instanceof Number number) {
+                    numbers.put(metric + statistic, number.doubleValue());
+                }
+            });
+        }
+    }
+
+    private static StoredRuns ofLog(
+            Path path, Path log, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
+            throws IOException {
+        var plan = log.resolveSibling(CampaignFolder.Kind.SWEEP.plan());
+        boolean isOurs = log.getFileName().toString().equals(CampaignFolder.RUNS);
+        boolean isSweep = isOurs && Files.exists(plan);
+        var runs = new StoredRuns(path, isSweep ? Made.SWEEP : Made.SEARCH, wanted);
+        var rows = runs.rows(log, statistics);
+        if (isSweep) {
+            runs.madeBy = MadeBy.in(text(plan));
+            for (var line : text(plan).lines().toList()) {
+                runs.addCell(plan, line, rows);
+            }
+            return runs;
+        }
+        if (rows.keySet().stream().anyMatch(cell -> cell > 0)) {
+            throw new DamagedResults(log, "these are runs of a sweep, and its plan is missing");
+        }
+        var scenario = log.resolveSibling(CampaignFolder.Kind.SEARCH.plan());
+        var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
+        runs.name = nameIn(text);
+        runs.madeBy = MadeBy.in(text);
+        runs.cells.add(
+                new Cell(
+                        0,
+                        new LinkedHashMap<>(),
+                        text,
+                        List.copyOf(rows.getOrDefault(0, new TreeMap<>()).values())));
+        return runs;
+    }
+
+    private void addCell(Path plan, String line, TreeMap<Integer, TreeMap<Long, Row>> rows) {
+        try {
+            var cell = Fields.read(line);
+            if (cell.text("skipped").isEmpty()) {
+                var text = cell.text("scenario");
+                name = nameIn(text);
+                int number = (int) cell.number("cell");
+                var found = rows.getOrDefault(number, new TreeMap<>()).values();
+                cells.add(new Cell(number, values(cell), text, List.copyOf(found)));
+            }
+        } catch (IllegalArgumentException | ClassCastException e) {
+            throw new DamagedResults(plan, "it is no plan of a sweep");
+        }
+    }
+
+    private static SequencedMap<String, String> values(Fields cell) {
+        var values = new LinkedHashMap<String, String>();
+        cell.fields("values").values().forEach((path, value) -> values.put(path, (String) value));
+        return values;
+    }
+
+    /// Cell by cell and seed by seed. The last line may be torn off, if the program that wrote it
+    /// was killed or is still writing.
+    private TreeMap<Integer, TreeMap<Long, Row>> rows(Path log, LinkedHashSet<Statistic> statistics)
+            throws IOException {
+        var rows = new TreeMap<Integer, TreeMap<Long, Row>>();
+        try (var in =
+                new BufferedReader(
+                        new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
+            int number = 1;
+            for (var line = in.readLine(); line != null; number++) {
+                var next = in.readLine();
+                try {
+                    var record = RunRecord.ofJson(line);
+                    rows.computeIfAbsent(record.cell(), _ -> new TreeMap<>())
+                            .putIfAbsent(record.seed(), row(record, statistics));
+                } catch (IllegalArgumentException e) {
+                    if (next != null || number == 1) {
+                        throw new DamagedResults(log, "line " + number + " is no run");
+                    }
+                }
+                line = next;
+            }
+        }
+        return rows;
+    }
+
+    private Row row(RunRecord record, LinkedHashSet<Statistic> statistics) {
+        return new Row(
+                record.seed(),
+                record.answer(),
+                record.exitCode(),
+                record.signature().text(),
+                record.fingerprint(),
+                record.findings(),
+                numbers(SweepCells.numbers(record, statistics)),
+                record.impact());
+    }
+
+    private static StoredRuns ofSweep(Path path, Path file, Predicate<String> wanted)
+            throws IOException {
+        var runs = new StoredRuns(path, Made.SWEEP, wanted);
+        var fields = fields(file);
+        try {
+            runs.name = fields.text("scenario");
+            runs.madeBy = MadeBy.read(fields.text("version"));
+            for (var item : fields.list("cells")) {
+                var cell = (Fields) item;
+                if (!cell.values().containsKey("skipped")) {
+                    var rows = cell.list("runs").stream().map(run -> runs.row((Fields) run));
+                    int number = (int) cell.number("cell");
+                    runs.cells.add(new Cell(number, values(cell), "", rows.toList()));
+                }
+            }
+            return runs;
+        } catch (IllegalArgumentException | ClassCastException e) {
+            throw new DamagedResults(file, "it is no result of a sweep");
+        }
+    }
+
+    private Row row(Fields run) {
+        var numbers = new LinkedHashMap<String, Double>();
+        run.fields("numbers")
+                .values()
+                .forEach((number, value) -> numbers.put(number, ((Number) value).doubleValue()));
+        return new Row(
+                run.number("seed"),
+                answer(run.text("answer")),
+                (int) run.number("exitCode"),
+                run.text("signature"),
+                run.text("fingerprint"),
+                new LinkedHashMap<>(),
+                numbers(numbers),
+                Optional.empty());
+    }
+
+    private double[] numbers(SequencedMap<String, Double> found) {
+        found.keySet().removeIf(wanted.negate());
+        found.sequencedKeySet().forEach(number -> names.putIfAbsent(number, names.size()));
+        var numbers = new double[names.size()];
+        Arrays.fill(numbers, Double.NaN);
+        found.forEach((number, value) -> numbers[names.get(number)] = value);
+        return numbers;
+    }
+
+    private static String text(Path file) throws IOException {
+        var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return FileText.outOf(file.resolveSibling(""), text);
+    }
+
+    private static String nameIn(String scenario) {
+        return scenario.lines()
+                .filter(line -> line.startsWith("name: "))
+                .map(line -> line.substring("name: ".length()))
+                .findFirst()
+                .orElse("");
+    }
+
+    static Answer answer(String name) {
+        return Answer.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /// The versions of Faultline that made the runs, as far as is known.
+    public MadeBy madeBy() {
+        return madeBy;
+    }
+
+    /// The folder or file, as it was named.
+    public Path path() {
+        return path;
+    }
+
+    public Made made() {
+        return made;
+    }
+
+    /// The name of the scenario; empty if it is not known.
+    public String name() {
+        return name;
+    }
+
+    /// Those of a sweep that could be run; one of anything else.
+    public List<Cell> cells() {
+        return Collections.unmodifiableList(cells);
+    }
+
+    /// The numbers that any run has, in the order in which they came first.
+    public SequencedCollection<String> names() {
+        return Collections.unmodifiableSequencedMap(names).sequencedKeySet();
+    }
+
+    /// A number of a run, if the run has it.
+    public OptionalDouble number(Row row, String name) {
+        var at = names.get(name);
+        return at == null || at >= row.numbers().length || Double.isNaN(row.numbers()[at])
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(row.numbers()[at]);
+    }
+
+    /// The seeds of its runs.
+    public Seeds seeds() {
+        return Seeds.of(
+                cells.stream()
+                        .flatMap(cell -> cell.rows().stream())
+                        .map(Row::seed)
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+}

@@ -1,0 +1,237 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.format.Durations;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A setting that a sweep varies, and its values: `path=lo..hi:n` for n values at equal distances,
+/// both ends included, or `path=a,b,c`.
+///
+/// @param path the setting, as `--set` takes it
+/// @param values its values, as they are written in a scenario file
+/// @param range what the values were taken from, if it was a range
+public record Axis(String path, List<String> values, Optional<Range> range) {
+
+    private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+):(\\d+)");
+    private static final Pattern NUMBER = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(.*)");
+    private static final Pattern TIME =
+            Pattern.compile(
+                    "(?<![A-Za-z0-9_.])(?:\\d+(?:\\.\\d+)?(?:ns|us|ms|s|m|h))+(?![A-Za-z0-9_])");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\(?(\\w+)");
+    private static final int MOST_DIGITS = 6;
+    private static final MathContext DIGITS = new MathContext(4);
+
+    /// Numbers between two others, with a unit.
+    ///
+    /// @param unit what stands behind the number; `ns` for all durations
+    /// @param whole whether there is nothing between two whole numbers
+    record Range(BigDecimal low, BigDecimal high, String unit, boolean whole) {
+
+        static Range of(String low, String high) {
+            var from = NUMBER.matcher(low.strip());
+            var to = NUMBER.matcher(high.strip());
+            if (!from.matches() || !to.matches()) {
+                throw new IllegalArgumentException(
+                        "a range lies between two numbers, but not '%s' and '%s'"
+                                .formatted(low, high));
+            }
+            var range =
+                    ofDurations(low.strip(), high.strip())
+                            .orElseGet(() -> {
+                                if (!from.group(2).equals(to.group(2))) {
+                                    throw new IllegalArgumentException(
+                                            ("the ends of a range have one unit, but not"
+                                                            + " '%s' and '%s'")
+                                                    .formatted(low, high));
+                                }
+                                var one = new BigDecimal(from.group(1));
+                                var two = new BigDecimal(to.group(1));
+                                boolean whole =
+                                        from.group(2).isEmpty()
+                                                && one.scale() == 0
+                                                && two.scale() == 0;
+                                return new Range(one, two, from.group(2), whole);
+                            });
+            if (range.low().compareTo(range.high()) >= 0) {
+                throw new IllegalArgumentException(
+                        "a range goes from less to more, but not from %s to %s"
+                                .formatted(low.strip(), high.strip()));
+            }
+            return range;
+        }
+
+        private static Optional<Range> ofDurations(String low, String high) {
+            try {
+                return Optional.of(
+                        new Range(
+                                BigDecimal.valueOf(Durations.parse(low).toNanos()),
+                                BigDecimal.valueOf(Durations.parse(high).toNanos()),
+                                "ns",
+                                true));
+            } catch (IllegalArgumentException e) {
+                return Optional.empty();
+            }
+        }
+
+        /// The value at a share of the way from low to high, with four digits unless it is an end.
+        String at(double share) {
+            var exact = low.add(high.subtract(low).multiply(BigDecimal.valueOf(share)));
+            var value = share == 0 || share == 1 ? exact : exact.round(DIGITS).max(low).min(high);
+            if (whole) {
+                value = value.setScale(0, RoundingMode.HALF_EVEN);
+            }
+            return unit.equals("ns")
+                    ? Durations.print(Duration.ofNanos(value.longValue()))
+                    : plain(value) + unit;
+        }
+
+        private static String plain(BigDecimal value) {
+            return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
+        }
+    }
+
+    public Axis {
+        values = List.copyOf(values);
+    }
+
+    /// Reads an axis.
+    ///
+    /// @throws IllegalArgumentException if it is none
+    public static Axis parse(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 1) {
+            throw new IllegalArgumentException(
+                    "write what to vary as path=lo..hi:n or path=a,b,c, and not '" + text + "'");
+        }
+        var path = text.substring(0, equals).strip();
+        var spec = text.substring(equals + 1);
+        var matcher = RANGE.matcher(spec);
+        if (!matcher.matches()) {
+            return new Axis(path, split(spec), Optional.empty());
+        }
+        int n = matcher.group(3).length() > MOST_DIGITS ? 0 : Integer.parseInt(matcher.group(3));
+        if (n < 2) {
+            throw new IllegalArgumentException("a range has 2 to 999999 values, unlike " + spec);
+        }
+        var range = Range.of(matcher.group(1), matcher.group(2));
+        var values =
+                IntStream.range(0, n)
+                        .mapToObj(i -> range.at(i == n - 1 ? 1 : (double) i / (n - 1)))
+                        .distinct()
+                        .toList();
+        return new Axis(path, values, Optional.of(range));
+    }
+
+    /// The times of a scenario that a path names, each at half of what it is, as it is and at
+    /// double: one setting or parameter, or all below a key such as `protocol.detector`. A setting
+    /// that refers to a parameter stands for that one.
+    ///
+    /// @param written the scenario as it is written
+    /// @throws IllegalArgumentException if there is no time
+    public static List<Axis> around(Scenario scenario, Source written, String path) {
+        var axes = times(scenario, written, path);
+        if (axes.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "there is no time in '%s' to vary around what it is".formatted(path));
+        }
+        return axes;
+    }
+
+    /// As [#around], but possibly none.
+    static List<Axis> times(Scenario scenario, Source written, String path) {
+        var settings = settings(scenario);
+        var references = PlanText.settings(written.text());
+        return settings.sequencedKeySet().stream()
+                .filter(name -> name.equals(path) || name.startsWith(path + "."))
+                .flatMap(name -> parameters(name, references, scenario))
+                .distinct()
+                .filter(name -> isTime(settings.get(name)))
+                .map(name ->
+                        new Axis(
+                                name,
+                                Stream.of(0.5, 1.0, 2.0)
+                                        .map(factor -> scaled(settings.get(name), factor))
+                                        .toList(),
+                                Optional.empty()))
+                .toList();
+    }
+
+    /// The parameters that a setting refers to, or else itself.
+    private static Stream<String> parameters(
+            String name, Map<String, String> references, Scenario scenario) {
+        var used =
+                REFERENCE
+                        .matcher(references.getOrDefault(name, ""))
+                        .results()
+                        .map(it -> it.group(1))
+                        .filter(scenario.params()::containsKey)
+                        .toList();
+        return used.isEmpty() ? Stream.of(name) : used.stream();
+    }
+
+    /// The settings of a scenario by their paths, its parameters first.
+    static SequencedMap<String, String> settings(Scenario scenario) {
+        var settings = new LinkedHashMap<String, String>();
+        scenario.params().forEach((name, value) -> settings.put(name, value.text()));
+        PlanText.settings(ScenarioWriter.write(scenario)).forEach(settings::putIfAbsent);
+        return settings;
+    }
+
+    private static boolean isTime(String value) {
+        return TIME.matcher(value).results().anyMatch(it -> !Durations.parse(it.group()).isZero());
+    }
+
+    /// A time, or all times in a range or distribution, so many times as long.
+    private static String scaled(String value, double factor) {
+        return TIME.matcher(value)
+                .replaceAll(it ->
+                        Durations.print(
+                                Duration.ofNanos(
+                                        Math.round(
+                                                factor * Durations.parse(it.group()).toNanos()))));
+    }
+
+    /// At the commas that are not within brackets or quotes.
+    private static List<String> split(String spec) {
+        var values = new ArrayList<String>();
+        var value = new StringBuilder();
+        int depth = 0;
+        boolean quoted = false;
+        for (char c : spec.toCharArray()) {
+            quoted ^= c == '"';
+            depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
+            if (c == ',' && depth == 0 && !quoted) {
+                values.add(value.toString().strip());
+                value.setLength(0);
+            } else {
+                value.append(c);
+            }
+        }
+        values.add(value.toString().strip());
+        return values;
+    }
+
+    /// The value at a share of the way from the first to the last.
+    ///
+    /// @param share in [0, 1)
+    String at(double share) {
+        return range.map(r -> r.at(share))
+                .orElseGet(() -> values.get((int) (share * values.size())));
+    }
+}

@@ -1,0 +1,158 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.scenario.campaign.Confidence;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+
+/// Which settings a number depends on, from cells with the same seeds.
+///
+/// A setting is judged by cells that differ in nothing else: the part of all variation that is left
+/// between them is its total index (Jansen 1999). The same seeds bring the same chance, so a
+/// setting that does nothing has exactly 0. Two settings act together if what one does depends on
+/// the other (Liu and Owen 2006); that needs cells in which both values of one meet both of the
+/// other.
+///
+/// @param settings the part of the variation that is due to each setting, alone or together with
+///   others, by its path; without those that never differ alone
+/// @param together the part that is due to two settings together, where there is some, the largest
+///   first
+public record Influence(SequencedMap<String, Double> settings, List<Pair> together) {
+
+    /// More values than these are thinned out for pairs.
+    private static final int MOST_VALUES = 20;
+
+    /// What is less is not worth a word.
+    private static final double LEAST = 0.01;
+
+    /// Two settings that act together.
+    public record Pair(String one, String other, double share) {}
+
+    /// A cell whose number is known.
+    private record Point(Map<String, String> values, double number) {}
+
+    /// @param cells the values of each cell
+    /// @param numbers the number of each cell; not a number where it has none
+    /// @return nothing if the number is the same in all cells
+    public static Optional<Influence> of(
+            List<SequencedMap<String, String>> cells, double... numbers) {
+        var points =
+                IntStream.range(0, cells.size())
+                        .filter(i -> !Double.isNaN(numbers[i]))
+                        .mapToObj(i -> new Point(cells.get(i), numbers[i]))
+                        .toList();
+        double all = variance(points.stream().mapToDouble(Point::number).toArray());
+        if (points.size() < 2 || all == 0) {
+            return Optional.empty();
+        }
+        var paths = List.copyOf(cells.getFirst().sequencedKeySet());
+        var settings = new LinkedHashMap<String, Double>();
+        for (var path : paths) {
+            total(points, path).ifPresent(own -> settings.put(path, Math.min(1, own / all)));
+        }
+        var pairs = new ArrayList<Pair>();
+        for (int i = 0; i < paths.size(); i++) {
+            for (int j = i + 1; j < paths.size(); j++) {
+                double share = together(points, paths.get(i), paths.get(j)) / all;
+                if (share >= LEAST) {
+                    pairs.add(new Pair(paths.get(i), paths.get(j), Math.min(1, share)));
+                }
+            }
+        }
+        pairs.sort((one, other) -> Double.compare(other.share(), one.share()));
+        return Optional.of(new Influence(settings, pairs));
+    }
+
+    /// The mean variance between cells that differ in nothing but one setting.
+    private static Optional<Double> total(List<Point> points, String path) {
+        double weighted = 0;
+        long weight = 0;
+        for (var group : groups(points, List.of(path))) {
+            if (group.size() > 1) {
+                double[] numbers = group.stream().mapToDouble(Point::number).toArray();
+                weighted += variance(numbers) * group.size();
+                weight += group.size() - 1;
+            }
+        }
+        double values = points.stream().map(point -> point.values().get(path)).distinct().count();
+        // As if each group had all values.
+        return weight == 0
+                ? Optional.empty()
+                : Optional.of(weighted / weight * (values - 1) / values);
+    }
+
+    /// What is left of the variance of a number if no more is due to two settings than to one and
+    /// then to the other.
+    private static double together(List<Point> points, String one, String other) {
+        var ones = thinned(points, one);
+        var others = thinned(points, other);
+        double squares = 0;
+        long rectangles = 0;
+        for (var group : groups(points, List.of(one, other))) {
+            var numbers = new HashMap<List<String>, Double>(); // never iterated
+            group.forEach(point ->
+                    numbers.put(
+                            List.of(point.values().get(one), point.values().get(other)),
+                            point.number()));
+            for (int a = 0; a < ones.size(); a++) {
+                for (int b = a + 1; b < ones.size(); b++) {
+                    for (int c = 0; c < others.size(); c++) {
+                        for (int d = c + 1; d < others.size(); d++) {
+                            var corners =
+                                    new Double[] {
+                                        numbers.get(List.of(ones.get(a), others.get(c))),
+                                        numbers.get(List.of(ones.get(b), others.get(d))),
+                                        numbers.get(List.of(ones.get(a), others.get(d))),
+                                        numbers.get(List.of(ones.get(b), others.get(c)))
+                                    };
+                            if (Arrays.stream(corners).allMatch(it -> it != null)) {
+                                double left = corners[0] + corners[1] - corners[2] - corners[3];
+                                squares += left * left;
+                                rectangles++;
+                            }
+                        }
+                    }
+                }
+            }
+        }
+        double ofOne = (ones.size() - 1.0) / ones.size();
+        double ofOther = (others.size() - 1.0) / others.size();
+        return rectangles == 0 ? 0 : squares / rectangles / 4 * ofOne * ofOther;
+    }
+
+    private static List<String> thinned(List<Point> points, String path) {
+        var values = new LinkedHashSet<String>();
+        points.forEach(point -> values.add(point.values().get(path)));
+        var all = List.copyOf(values);
+        int step = Math.ceilDiv(all.size(), MOST_VALUES);
+        return IntStream.range(0, all.size())
+                .filter(i -> i % step == 0)
+                .mapToObj(all::get)
+                .toList();
+    }
+
+    /// The cells that agree in all but some settings.
+    private static Collection<List<Point>> groups(List<Point> points, List<String> but) {
+        var groups = new LinkedHashMap<Map<String, String>, List<Point>>();
+        for (var point : points) {
+            var others = new HashMap<>(point.values());
+            but.forEach(others::remove);
+            groups.computeIfAbsent(others, _ -> new ArrayList<>()).add(point);
+        }
+        return groups.values();
+    }
+
+    private static double variance(double... numbers) {
+        double mean = Confidence.mean(numbers);
+        return Arrays.stream(numbers).map(it -> (it - mean) * (it - mean)).sum() / numbers.length;
+    }
+}

@@ -1,0 +1,153 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.html.Html;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.campaign.Columns;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
+/// Which settings some numbers depend on, the most important number first.
+///
+/// @param numbers the influence on each number, by its name
+public record Influences(SequencedMap<String, Influence> numbers) {
+
+    private static final String NOTHING = "nothing";
+    private static final double LITTLE = 0.05;
+    private static final int MOST_NUMBERS = 3;
+    private static final int MOST_PAIRS = 8;
+    private static final int MOST_COLUMNS = 8;
+
+    public Influences {
+        numbers = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(numbers));
+    }
+
+    /// Whether there are two settings or more, of which one may matter more than another.
+    public boolean isEmpty() {
+        return settings().size() < 2;
+    }
+
+    private SequencedSet<String> settings() {
+        var settings = new LinkedHashSet<String>();
+        numbers.values().forEach(it -> settings.addAll(it.settings().sequencedKeySet()));
+        return settings;
+    }
+
+    /// As text: a line for each setting, with the numbers that it is behind.
+    public List<String> lines() {
+        var rows = new ArrayList<List<String>>();
+        rows.add(List.of("setting", "is behind"));
+        for (var setting : settings()) {
+            var parts =
+                    behind(setting).stream()
+                            .limit(MOST_NUMBERS)
+                            .map(it -> percent(share(it, setting)) + " of " + it.getKey())
+                            .toList();
+            rows.add(List.of(setting, parts.isEmpty() ? NOTHING : String.join(", ", parts)));
+        }
+        var lines = new ArrayList<>(Columns.aligned(rows));
+        lines.addAll(together());
+        return lines;
+    }
+
+    /// The numbers that depend on a setting, in their order; those of which it is behind no more
+    /// than a little only if there are no others.
+    private List<Map.Entry<String, Influence>> behind(String setting) {
+        for (double least : new double[] {LITTLE, Double.MIN_VALUE}) {
+            var found =
+                    numbers.entrySet().stream().filter(it -> share(it, setting) >= least).toList();
+            if (!found.isEmpty()) {
+                return found;
+            }
+        }
+        return List.of();
+    }
+
+    private static double share(Map.Entry<String, Influence> number, String setting) {
+        return number.getValue().settings().getOrDefault(setting, 0.0);
+    }
+
+    private static String written(Influence influence, String setting) {
+        var share = influence.settings().get(setting);
+        if (share == null) {
+            return "–";
+        }
+        return share == 0 ? NOTHING : percent(share);
+    }
+
+    /// Without digits that cells do not give.
+    private static String percent(double share) {
+        return share < 0.01 ? "< 1 %" : Quantity.count(Math.round(100 * share)) + " %";
+    }
+
+    /// The settings that act together, a sentence for each two.
+    private List<String> together() {
+        var sentences = new ArrayList<String>();
+        numbers.forEach((number, influence) ->
+                influence
+                        .together()
+                        .forEach(pair ->
+                                sentences.add(
+                                        "%s and %s act together on %s: %s"
+                                                .formatted(
+                                                        pair.one(),
+                                                        pair.other(),
+                                                        number,
+                                                        percent(pair.share())))));
+        return sentences.subList(0, Math.min(MOST_PAIRS, sentences.size()));
+    }
+
+    /// As part of a page.
+    public void write(Html html) {
+        html.raw("<p class=\"look\">The part of all variation between cells that is due to each");
+        html.raw(" setting, alone or together with others. All cells have the same seeds: a");
+        html.raw(" setting that does nothing changes nothing at all.</p>\n");
+        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
+        html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
+        var shown = numbers.entrySet().stream().limit(MOST_COLUMNS).toList();
+        shown.forEach(it -> cell("th scope=\"col\"", it.getKey(), html));
+        html.raw("</tr></thead><tbody>\n");
+        for (var setting : settings()) {
+            html.raw("<tr>");
+            cell("th scope=\"row\"", setting, html);
+            for (var number : shown) {
+                double share = share(number, setting);
+                var shade = share == 0 ? "gap" : CampaignHtml.shade(share);
+                cell("td class=\"" + shade + "\"", written(number.getValue(), setting), html);
+            }
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div>");
+        together().forEach(sentence -> html.element("p", sentence));
+        html.raw("</div>\n");
+    }
+
+    private static void cell(String tag, String text, Html html) {
+        html.raw("<" + tag + ">");
+        html.text(text);
+        html.raw("</" + tag.substring(0, 2) + ">");
+    }
+
+    /// As JSON.
+    public JsonObject json() {
+        var json = new JsonObject();
+        numbers.forEach((number, influence) -> {
+            var shares = new JsonObject();
+            influence.settings().forEach(shares::with);
+            influence
+                    .together()
+                    .forEach(pair ->
+                            shares.with(pair.one() + " with " + pair.other(), pair.share()));
+            json.with(number, shares);
+        });
+        return json;
+    }
+}

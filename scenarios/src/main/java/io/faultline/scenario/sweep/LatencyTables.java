@@ -1,0 +1,94 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.html.Html;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.metric.Statistic;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.sweep.SweepCells.Found;
+
+import java.util.List;
+
+/// The part of the page of a sweep that has the percentiles of latencies in each cell, of all its
+/// runs together. A mean of percentiles, which is elsewhere on the page, hides what is rare.
+///
+/// @param cells those that have runs
+/// @param metrics the latencies, what differs most first
+record LatencyTables(List<Found> cells, List<String> metrics) {
+
+    private static final int MOST_ROWS = 100;
+
+    private static final List<Statistic> COLUMNS =
+            List.of(
+                    Statistic.p(50),
+                    Statistic.p(90),
+                    Statistic.p(99),
+                    Statistic.p(99.9),
+                    Statistic.Plain.MAX);
+
+    void write(Html html) {
+        var latencies =
+                metrics.stream()
+                        .filter(metric ->
+                                cells.stream()
+                                        .anyMatch(found ->
+                                                found.pooled().get(metric) instanceof Samples))
+                        .toList();
+        if (latencies.isEmpty()) {
+            return;
+        }
+        CampaignHtml.section("Latencies of all runs together", html);
+        html.raw("<div class=\"tables\">\n");
+        latencies.forEach(metric -> table(metric, html));
+        html.raw("</div>\n");
+    }
+
+    private void table(String metric, Html html) {
+        html.raw("<div class=\"card\">");
+        html.element("h3", metric);
+        html.raw("<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><thead><tr>");
+        cells.getFirst().cell().values().sequencedKeySet().forEach(path -> head(path, html));
+        head("samples", html);
+        COLUMNS.forEach(statistic -> head(statistic.toString(), html));
+        html.raw("</tr></thead><tbody>\n");
+        cells.stream()
+                .limit(MOST_ROWS)
+                .forEach(found -> {
+                    if (found.pooled().get(metric) instanceof Samples samples) {
+                        row(found, samples, html);
+                    }
+                });
+        html.raw("</tbody></table></div>");
+        if (cells.size() > MOST_ROWS) {
+            html.element(
+                    "p",
+                    "… and %s, which cells.csv has."
+                            .formatted(Quantity.count(cells.size() - MOST_ROWS, "further cell")));
+        }
+        html.raw("</div>\n");
+    }
+
+    private static void row(Found found, Samples samples, Html html) {
+        html.raw("<tr>");
+        found.cell()
+                .values()
+                .sequencedValues()
+                .forEach(value -> {
+                    html.write("<th scope=\"row\">%s</th>", value);
+                });
+        html.write("<td class=\"gap\">%s</td>", Quantity.count(samples.count()));
+        for (var statistic : COLUMNS) {
+            var value = samples.value(statistic);
+            html.element(
+                    "td",
+                    samples.isEmpty() || value.isEmpty()
+                            ? "–"
+                            : Quantity.time(Math.round(value.getAsDouble())));
+        }
+        html.raw("</tr>\n");
+    }
+
+    private static void head(String text, Html html) {
+        html.write("<th scope=\"col\">%s</th>", text);
+    }
+}

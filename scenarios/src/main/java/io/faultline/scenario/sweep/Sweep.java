@@ -1,0 +1,238 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.report.json.JsonObject;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Written;
+import io.faultline.scenario.campaign.Campaign.Ending;
+import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.campaign.Planner;
+import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.format.Problem;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// Runs a scenario with many values of some settings. Every cell is run with the same seeds, so
+/// that cells differ by their settings and not by chance.
+///
+/// Runs are read again from the log for the report, so what is reported is the same in one go or
+/// resumed, on one core or many.
+public final class Sweep implements Planner {
+
+    private final Plan plan;
+    private boolean isPlanned;
+
+    /// A point of the sweep.
+    ///
+    /// @param number its position, from 0
+    /// @param values the value of each setting that is varied
+    /// @param scenario the scenario with these values; empty where it cannot be run
+    /// @param replay the command that repeats a run, but for its seed
+    /// @param skipped why it cannot be run; empty where it can
+    public record Cell(
+            int number,
+            SequencedMap<String, String> values,
+            String scenario,
+            String replay,
+            String skipped) {
+
+        public Cell {
+            values = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
+        }
+
+        /// Its values, as in `suspect=3s topology.partitions=4`.
+        public String words() {
+            return values.entrySet().stream()
+                    .map(value -> value.getKey() + "=" + value.getValue())
+                    .collect(Collectors.joining(" "));
+        }
+
+        public boolean isSkipped() {
+            return !skipped.isEmpty();
+        }
+    }
+
+    /// What is run.
+    ///
+    /// @param name the name of the scenario
+    /// @param classPath where classes are that the scenario names, as in [Task]
+    /// @param cells the cells
+    /// @param leftOut how many further cells there could have been that are not wanted
+    /// @param seeds the seeds of every cell; a part of them stands for that part of all runs
+    public record Plan(
+            String name, List<String> classPath, List<Cell> cells, int leftOut, Seeds seeds) {
+
+        public Plan {
+            cells = List.copyOf(cells);
+        }
+
+        /// @param name the name of the scenario
+        /// @param classPath where classes are that the scenario names, as in [Task]
+        /// @param points the values of each cell that there could be
+        /// @param wanted whether there shall be a cell with these values
+        /// @param read reads the scenario with these values
+        /// @param replay the command that repeats a run with these values, but for its seed
+        /// @param seeds the seeds of every cell
+        public static Plan of(
+                String name,
+                List<String> classPath,
+                List<SequencedMap<String, String>> points,
+                Predicate<Map<String, String>> wanted,
+                Function<Map<String, String>, Scenario> read,
+                Function<Map<String, String>, String> replay,
+                Seeds seeds) {
+            var chosen = points.stream().filter(wanted).toList();
+            var cells =
+                    IntStream.range(0, chosen.size())
+                            .mapToObj(i -> cell(i, chosen.get(i), read, replay))
+                            .toList();
+            return new Plan(name, classPath, cells, points.size() - chosen.size(), seeds);
+        }
+
+        /// The same with one more cell before all others: the scenario as it is. A cell in which
+        /// nothing is other than there is left out.
+        ///
+        /// @param axes what the others vary
+        /// @param replay the command that repeats a run of it, but for its seed
+        public Plan after(Written written, List<Axis> axes, String replay) {
+            var scenario = written.scenario();
+            var text = ScenarioWriter.write(scenario);
+            var settings = Axis.settings(scenario);
+            var values = new LinkedHashMap<String, String>();
+            settings.putAll(new SystemAxes(written).today(axes));
+            for (var axis : axes) {
+                var whole = written.places().value(axis.path()).orElse("default");
+                values.put(axis.path(), settings.getOrDefault(axis.path(), whole));
+            }
+            var all = new ArrayList<Cell>();
+            all.add(new Cell(0, values, text, replay, ""));
+            for (var cell : cells) {
+                if (!PlanText.isSame(cell.scenario(), text)) {
+                    all.add(
+                            new Cell(
+                                    all.size(),
+                                    cell.values(),
+                                    cell.scenario(),
+                                    cell.replay(),
+                                    cell.skipped()));
+                }
+            }
+            return new Plan(name, classPath, all, leftOut, seeds);
+        }
+
+        /// The same with other seeds.
+        public Plan with(Seeds other) {
+            return new Plan(name, classPath, cells, leftOut, other);
+        }
+
+        /// The seeds that a cell is run with. If these are a part of all runs, each cell has
+        /// others.
+        Seeds seeds(Cell cell) {
+            return seeds.dealtAgain(cell.number());
+        }
+
+        /// The runs of a cell with some seeds.
+        public Stream<Task> tasks(Cell cell, Seeds seeds) {
+            return StreamSupport.stream(seeds.spliterator(), false)
+                    .map(seed ->
+                            new Task(
+                                    cell.number(),
+                                    cell.scenario(),
+                                    classPath,
+                                    cell.replay(),
+                                    seed,
+                                    Task.isSampled(seed, Task.SAMPLED)));
+        }
+
+        /// How many runs there will be.
+        public long size() {
+            return cells.stream()
+                    .filter(cell -> !cell.isSkipped())
+                    .mapToLong(cell -> seeds(cell).count())
+                    .sum();
+        }
+
+        /// How many of them there are in a log.
+        public long done(RunLog log) {
+            return cells.stream()
+                    .flatMapToLong(cell ->
+                            StreamSupport.stream(seeds(cell).spliterator(), false)
+                                    .mapToLong(seed -> log.has(cell.number(), seed) ? 1 : 0))
+                    .sum();
+        }
+
+        /// What the folder of the sweep keeps of it, a line for each cell: all that its runs depend
+        /// on, but for their seeds.
+        public String text(String version) {
+            return cells.stream()
+                    .map(cell ->
+                            new JsonObject()
+                                    .with("schemaVersion", RunRecord.SCHEMA_VERSION)
+                                    .with("version", version)
+                                    .with("cell", cell.number())
+                                    .with("values", cell.values())
+                                    .with("scenario", cell.scenario())
+                                    .with("replay", cell.replay())
+                                    .with("skipped", cell.skipped()))
+                    .map(JsonObject::line)
+                    .collect(Collectors.joining("\n", "", "\n"));
+        }
+    }
+
+    public Sweep(Plan plan) {
+        this.plan = plan;
+    }
+
+    private static Cell cell(
+            int number,
+            SequencedMap<String, String> values,
+            Function<Map<String, String>, Scenario> read,
+            Function<Map<String, String>, String> replay) {
+        try {
+            var text = ScenarioWriter.write(read.apply(values));
+            return new Cell(number, values, text, replay.apply(values), "");
+        } catch (ScenarioException invalid) {
+            var why =
+                    invalid.problems().stream()
+                            .map(Problem::message)
+                            .collect(Collectors.joining("; "));
+            return new Cell(number, values, "", replay.apply(values), why);
+        }
+    }
+
+    @Override
+    public Iterable<Task> next() {
+        if (isPlanned) {
+            return List.of();
+        }
+        isPlanned = true;
+        return () ->
+                plan.cells().stream()
+                        .filter(cell -> !cell.isSkipped())
+                        .flatMap(cell -> plan.tasks(cell, plan.seeds(cell)))
+                        .iterator();
+    }
+
+    /// Every run is made, whatever the others find.
+    @Override
+    public Optional<Ending> learn(Supplier<RunRecord> run) {
+        return Optional.empty();
+    }
+}

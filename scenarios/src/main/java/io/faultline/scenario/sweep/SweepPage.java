@@ -1,0 +1,402 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.model.Kind;
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.CampaignHtml.Banner;
+import io.faultline.report.chart.Response;
+import io.faultline.report.chart.Scale;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.sweep.SweepCells.Found;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// `sweep.html`: what differs between the cells of a sweep. With one setting that is varied there
+/// is a line for each metric that differs, with two a map; the table of cells has any number.
+///
+/// @param report what was found
+/// @param plan what was run
+/// @param cells what the runs have found
+/// @param contrasts what differs, what differs most first
+/// @param howFar how far it is, if it goes on
+public record SweepPage(
+        SweepReport report,
+        Sweep.Plan plan,
+        SweepCells cells,
+        List<Contrast> contrasts,
+        Optional<String> howFar) {
+
+    public static final String NAME = "sweep.html";
+
+    private static final int MOST_FIGURES = 40;
+    private static final int MOST_IN_MAPS = 20_000;
+    private static final int MOST_ROWS = 500;
+    private static final int MOST_COLUMNS = 5;
+    private static final int MOST_COMMANDS = 8;
+
+    /// A number of the cells, as it is drawn.
+    ///
+    /// @param alike what else has the same numbers
+    /// @param means by position of the cell; nothing where it has none
+    private record Shown(
+            String name, List<String> alike, Scale scale, List<Optional<Point>> means) {
+
+        /// @param low the lower end of the interval; the number itself where there is none
+        record Point(double mean, double low, double high) {}
+
+        static Shown of(Contrast contrast) {
+            return new Shown(
+                    contrast.name(),
+                    contrast.alike(),
+                    contrast.scale(),
+                    contrast.cells().stream()
+                            .map(cell ->
+                                    cell.map(number -> {
+                                        var interval = contrast.interval(number);
+                                        return new Point(
+                                                number.mean(), interval.low(), interval.high());
+                                    }))
+                            .toList());
+        }
+
+        /// The share of runs that violate something, if it is not the same in all cells.
+        static Optional<Shown> violated(List<Found> cells) {
+            var shares =
+                    cells.stream()
+                            .map(found ->
+                                    found.violated()
+                                            .map(interval ->
+                                                    new Point(
+                                                            (double) found.count(Answer.VIOLATED)
+                                                                    / found.conclusive(),
+                                                            interval.low(),
+                                                            interval.high())))
+                            .toList();
+            return shares.stream().flatMap(Optional::stream).map(Point::mean).distinct().count() > 1
+                    ? Optional.of(new Shown("violated share", List.of(), Scale.SHARE, shares))
+                    : Optional.empty();
+        }
+
+        /// Where a number lies between the smallest and the largest.
+        double place(Point point) {
+            var all = means.stream().flatMap(Optional::stream).mapToDouble(Point::mean);
+            var ends = all.summaryStatistics();
+            double span = ends.getMax() - ends.getMin();
+            return span == 0 ? 0 : (point.mean() - ends.getMin()) / span;
+        }
+    }
+
+    /// The page.
+    String html() {
+        return CampaignHtml.page("sweep: " + plan.name(), howFar, this::fill);
+    }
+
+    private void fill(Html html) {
+        banner(html);
+        var facts = new LinkedHashMap<String, String>();
+        facts.put("Runs", report.headline(howFar.isPresent()));
+        facts.put("Varied", String.join(", ", paths()));
+        report.leftOut().ifPresent(text -> facts.put("Left out", text));
+        facts.put("Version", report.version());
+        CampaignHtml.facts(facts, html);
+        var shown = new ArrayList<Shown>();
+        Shown.violated(cells.runnable()).ifPresent(shown::add);
+        contrasts.stream().map(Shown::of).forEach(shown::add);
+        differences(shown, html);
+        if (!report.influences().isEmpty()) {
+            CampaignHtml.section("Which settings matter", html);
+            report.influences().write(html);
+        }
+        table(shown, html);
+        CampaignHtml.meanings(shown.stream().map(Shown::name).toList(), html);
+        new LatencyTables(
+                        cells.runnable(),
+                        contrasts.stream()
+                                .map(Contrast::metric)
+                                .distinct()
+                                .limit(MOST_COLUMNS)
+                                .toList())
+                .write(html);
+        commands(html);
+        html.raw("<p class=\"note\">Beside this page: <code>cells.csv</code> has every number of ");
+        html.raw("every cell, <code>runs.csv</code> of every run, <code>sweep.json</code> both.");
+        html.raw("</p>\n");
+    }
+
+    private void banner(Html html) {
+        var counts = new LinkedHashMap<String, Long>();
+        for (var answer : List.of(Answer.VIOLATED, Answer.INCONCLUSIVE, Answer.HELD)) {
+            counts.put(
+                    answer.mark() + " " + Kind.name(answer),
+                    cells.all().stream().mapToLong(found -> found.count(answer)).sum());
+        }
+        if (howFar.isPresent()) {
+            Banner.unfinished("sweep", plan.name(), howFar.get()).write(counts, html);
+            return;
+        }
+        boolean hasProved = cells.all().stream().anyMatch(found -> found.conclusive() > 0);
+        var word = report.isComplete() ? "Sweep" : "Interrupted";
+        new Banner(
+                        report.isComplete() && hasProved ? "neutral" : "inconclusive",
+                        report.isComplete() && hasProved ? '≠' : '?',
+                        "sweep",
+                        word,
+                        plan.name(),
+                        (hasProved
+                                        ? ""
+                                        : "No run was conclusive: whether anything holds is not"
+                                                + " known. ")
+                                + meaning())
+                .write(counts, html);
+    }
+
+    private String meaning() {
+        long all = cells.compared();
+        if (all < 2) {
+            return all == 0
+                    ? "Nothing was run."
+                    : "One cell alone has nothing to be compared with.";
+        }
+        if (contrasts.isEmpty()) {
+            return "No metric differs between the %s by more than chance."
+                    .formatted(Quantity.count(all, "cell"));
+        }
+        return "%s between %s, most of all %s."
+                .formatted(
+                        contrasts.size() == 1
+                                ? "1 metric differs"
+                                : Quantity.count(contrasts.size()) + " metrics differ",
+                        Quantity.count(all, "cell"),
+                        contrasts.stream()
+                                .limit(3)
+                                .map(Contrast::metric)
+                                .collect(Collectors.joining(", ")));
+    }
+
+    private List<String> paths() {
+        return List.copyOf(plan.cells().getFirst().values().sequencedKeySet());
+    }
+
+    private void differences(List<Shown> shown, Html html) {
+        CampaignHtml.section("Differences between cells", html);
+        int paths = paths().size();
+        long rows = values(0).size();
+        long columns = paths == 2 ? values(1).size() : 1;
+        // Of a Latin hypercube, most of a map would be empty.
+        boolean isMap = paths == 2 && rows * columns <= 2L * plan.cells().size();
+        if (shown.isEmpty() || cells.compared() < 2) {
+            html.raw("<div class=\"card\">");
+            html.element("p", meaning());
+            html.raw("</div>\n");
+            return;
+        }
+        html.write("<p class=\"look\">%s</p>", explanation());
+        html.raw("\n");
+        if (paths > 1 && !isMap) {
+            return;
+        }
+        long most =
+                paths == 1 ? MOST_FIGURES : Math.max(1, MOST_IN_MAPS / Math.max(1, rows * columns));
+        html.raw(paths == 1 ? "<div class=\"grid\">\n" : "<div class=\"tables\">\n");
+        shown.stream()
+                .limit(most)
+                .forEach(one -> {
+                    if (paths == 1) {
+                        line(one, html);
+                    } else {
+                        map(one, html);
+                    }
+                });
+        html.raw("</div>\n");
+        if (shown.size() > most) {
+            html.write(
+                    "<p class=\"note\">%s</p>",
+                    "Not drawn, since they would not fit: %s."
+                            .formatted(
+                                    shown.stream()
+                                            .skip(most)
+                                            .map(Shown::name)
+                                            .collect(Collectors.joining(", "))));
+            html.raw("\n");
+        }
+    }
+
+    private String explanation() {
+        return plan.seeds().count() <= 1
+                ? "The largest differences come first. Each cell has one run, so a difference may"
+                        + " be chance; --repeat 10 tells."
+                : "The largest differences come first. Each number is the mean of the runs of a"
+                      + " cell, with its interval at 95 % confidence. Metrics that differ by chance"
+                      + " only are left out.";
+    }
+
+    /// The values of a setting, in the order in which they came first.
+    private List<String> values(int path) {
+        var name = paths().get(path);
+        return List.copyOf(
+                plan.cells().stream()
+                        .map(cell -> cell.values().get(name))
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+
+    private void line(Shown shown, Html html) {
+        var points = new ArrayList<Response.Point>();
+        var runnable = cells.runnable();
+        for (int i = 0; i < runnable.size(); i++) {
+            var label = runnable.get(i).cell().values().firstEntry().getValue();
+            shown.means()
+                    .get(i)
+                    .ifPresent(point ->
+                            points.add(
+                                    new Response.Point(
+                                            label, point.mean(), point.low(), point.high())));
+        }
+        html.raw("<figure class=\"card\"><figcaption>");
+        title(shown, html);
+        html.raw("</figcaption>");
+        var title = shown.name() + " by " + paths().getFirst();
+        html.raw(new Response(title, shown.scale(), points).svg());
+        html.raw("<details><summary>Numbers</summary><table class=\"numbers\"><tbody>\n");
+        for (var point : points) {
+            html.raw("<tr>");
+            html.element("td", point.label());
+            html.number("", shown.scale().text(point.mean()));
+            html.number("", interval(shown.scale(), point.low(), point.high()));
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></details></figure>\n");
+    }
+
+    private static void title(Shown shown, Html html) {
+        html.element("h3", shown.name());
+        if (!shown.alike().isEmpty()) {
+            html.raw("<p class=\"note\">The same as ");
+            html.text(String.join(", ", shown.alike()));
+            html.raw("</p>");
+        }
+    }
+
+    private static String interval(Scale scale, double low, double high) {
+        return scale.text(low).equals(scale.text(high))
+                ? ""
+                : scale.text(low) + " to " + scale.text(high);
+    }
+
+    private void map(Shown shown, Html html) {
+        var byValues = new HashMap<List<String>, Integer>(); // never iterated
+        var runnable = cells.runnable();
+        for (int i = 0; i < runnable.size(); i++) {
+            byValues.put(List.copyOf(runnable.get(i).cell().values().sequencedValues()), i);
+        }
+        html.raw("<div class=\"card\">");
+        title(shown, html);
+        html.raw("<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><caption>");
+        html.text(paths().get(0) + " ↓   " + paths().get(1) + " →");
+        html.raw("</caption><thead><tr><td class=\"gap\"></td>");
+        for (var column : values(1)) {
+            html.write("<th scope=\"col\">%s</th>", column);
+        }
+        html.raw("</tr></thead><tbody>\n");
+        for (var row : values(0)) {
+            html.raw("<tr>");
+            html.write("<th scope=\"row\">%s</th>", row);
+            for (var column : values(1)) {
+                var cell = Optional.ofNullable(byValues.get(List.of(row, column)));
+                cell(shown, cell.flatMap(shown.means()::get), html);
+            }
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div></div>\n");
+    }
+
+    private static void cell(Shown shown, Optional<Shown.Point> at, Html html) {
+        if (at.isEmpty()) {
+            html.raw("<td class=\"gap\">–</td>");
+            return;
+        }
+        var point = at.get();
+        html.raw("<td class=\"" + CampaignHtml.shade(shown.place(point)) + "\">");
+        html.text(shown.scale().text(point.mean()));
+        var interval = interval(shown.scale(), point.low(), point.high());
+        if (!interval.isEmpty()) {
+            html.element("small", interval);
+        }
+        html.raw("</td>");
+    }
+
+    private void table(List<Shown> shown, Html html) {
+        CampaignHtml.section("The cells", html);
+        var columns = shown.subList(0, Math.min(MOST_COLUMNS, shown.size()));
+        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
+        html.raw("<table class=\"matrix\"><thead><tr>");
+        paths().forEach(path -> head(path, html));
+        for (var answer : Answer.values()) {
+            head(Kind.name(answer), html);
+        }
+        columns.forEach(column -> head(column.name(), html));
+        html.raw("</tr></thead><tbody>\n");
+        int position = 0;
+        for (var found : cells.all().subList(0, Math.min(MOST_ROWS, cells.all().size()))) {
+            html.raw("<tr>");
+            found.cell()
+                    .values()
+                    .sequencedValues()
+                    .forEach(value -> {
+                        html.write("<th scope=\"row\">%s</th>", value);
+                    });
+            if (found.cell().isSkipped()) {
+                html.raw("<td class=\"gap\" colspan=\"" + (3 + columns.size()) + "\">skipped: ");
+                html.text(found.cell().skipped());
+                html.raw("</td></tr>\n");
+                continue;
+            }
+            for (var answer : Answer.values()) {
+                html.raw("<td class=\"gap\">" + found.count(answer) + "</td>");
+            }
+            for (var column : columns) {
+                cell(column, column.means().get(position), html);
+            }
+            position++;
+            html.raw("</tr>\n");
+        }
+        html.raw("</tbody></table></div>");
+        if (cells.all().size() > MOST_ROWS) {
+            html.element(
+                    "p",
+                    "… and "
+                            + Quantity.count(cells.all().size() - MOST_ROWS, "further cell")
+                            + ", which cells.csv has.");
+        }
+        html.raw("</div>\n");
+    }
+
+    private static void head(String text, Html html) {
+        html.write("<th scope=\"col\">%s</th>", text);
+    }
+
+    private void commands(Html html) {
+        var runnable = cells.runnable();
+        CampaignHtml.section("Repeat a run", html);
+        html.raw("<div class=\"card\"><p>Make one run of a cell by itself, with any of its seeds:");
+        html.raw("</p>\n");
+        var first = plan.seeds().part(1, 1).iterator().next();
+        for (var found : runnable.subList(0, Math.min(MOST_COMMANDS, runnable.size()))) {
+            CampaignHtml.command("Run", found.cell().replay() + " --seed " + first, html);
+        }
+        if (runnable.size() > MOST_COMMANDS) {
+            html.element(
+                    "p",
+                    "… and "
+                            + Quantity.count(runnable.size() - MOST_COMMANDS, "further cell")
+                            + ", whose commands sweep.json has.");
+        }
+        html.raw("</div>\n");
+    }
+}

@@ -1,0 +1,298 @@
+package io.faultline.scenario.sweep;
+
+import io.faultline.model.Kind;
+import io.faultline.report.JsonResult;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.Columns;
+import io.faultline.scenario.campaign.Confidence;
+import io.faultline.scenario.campaign.LatencyLog;
+import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.sweep.SweepCells.Found;
+import io.faultline.scenario.sweep.SweepCells.Number;
+import io.faultline.scenario.sweep.SweepCells.Row;
+
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/// What a sweep has found: `sweep.json` with every run and every number of every cell, the tables
+/// with the same, and a text. docs/reference/files.md describes the files.
+public final class SweepReport {
+
+    /// Goes up when a reader of the files could break.
+    public static final int SCHEMA_VERSION = 1;
+
+    private static final int MOST_SHOWN = 3;
+
+    /// A line has no room for more settings.
+    private static final int MOST_VARIED = 6;
+
+    private final Sweep.Plan plan;
+    private final RunLog log;
+    private final String version;
+    private final SweepCells cells;
+    private final List<Contrast> contrasts;
+    private final Influences influences;
+
+    /// @param plan what was run
+    /// @param log its runs
+    /// @param version the version of the product
+    public SweepReport(Sweep.Plan plan, RunLog log, String version) {
+        this.plan = plan;
+        this.log = log;
+        this.version = version;
+        this.cells = new SweepCells(plan, log);
+        this.contrasts = Contrast.of(cells);
+        this.influences = influences(contrasts, cells);
+    }
+
+    String version() {
+        return version;
+    }
+
+    /// Whether every run was made.
+    public boolean isComplete() {
+        return plan.done(log) == plan.size();
+    }
+
+    /// What is wrong with the sweep itself.
+    ///
+    /// @param exitCode the exit code of the run
+    /// @param finding what was found in it
+    /// @param command the command that repeats it
+    public record Fault(int exitCode, String finding, String command) {}
+
+    /// What is wrong with the sweep itself, the worst of it: a run that broke down or could not be
+    /// repeated. What the runs found is what the sweep was made for.
+    public Optional<Fault> worst() {
+        return cells.all().stream()
+                .flatMap(found ->
+                        found.rows().stream()
+                                .filter(Row::isFault)
+                                .map(row ->
+                                        new Fault(
+                                                row.exitCode(),
+                                                row.finding(),
+                                                found.cell().replay() + " --seed " + row.seed())))
+                .reduce((one, other) ->
+                        RunRecord.gravity(other.exitCode()) < RunRecord.gravity(one.exitCode())
+                                ? other
+                                : one);
+    }
+
+    /// `runs.csv`, `cells.csv` and `samples.csv`.
+    public SweepTables tables() {
+        return new SweepTables(plan, log, cells);
+    }
+
+    /// All latencies of each cell, over all seeds.
+    public LatencyLog latencies() {
+        var byCell = new LinkedHashMap<String, SequencedMap<String, Measurement>>();
+        cells.runnable()
+                .forEach(found -> byCell.put("cell:" + found.cell().number(), found.pooled()));
+        return LatencyLog.ofCells(version, byCell);
+    }
+
+    /// `sweep.json` as a text.
+    public String json() {
+        return object().text();
+    }
+
+    /// `sweep.json`: JSON that people can read.
+    public void writeJson(OutputStream out) {
+        object().write(out);
+    }
+
+    private JsonObject object() {
+        return new JsonObject()
+                .with("schemaVersion", SCHEMA_VERSION)
+                .with("version", version)
+                .with("scenario", plan.name())
+                .with("seeds", plan.seeds().toString())
+                .with("ended", isComplete() ? Campaign.Ending.ALL : Campaign.Ending.INTERRUPTED)
+                .with("complete", isComplete())
+                .with("leftOut", plan.leftOut())
+                .with("influence", influences.json())
+                .with("cells", cells.all().stream().map(this::json));
+    }
+
+    private JsonObject json(Found found) {
+        var cell = found.cell();
+        var json = new JsonObject().with("cell", cell.number()).with("values", cell.values());
+        if (cell.isSkipped()) {
+            return json.with("skipped", cell.skipped());
+        }
+        var answers = new JsonObject();
+        for (var answer : Answer.values()) {
+            answers.with(Kind.name(answer), found.count(answer));
+        }
+        var numbers = new JsonObject();
+        cells.numbers(found).forEach((name, number) -> numbers.with(name, json(number)));
+        return json.with("replay", cell.replay())
+                .with("answers", answers)
+                .with("violatedShare", found.violated().map(interval -> json(found, interval)))
+                .with("numbers", numbers)
+                .with("pooled", JsonResult.measurements(found.pooled()))
+                .with("runs", found.rows().stream().map(this::json));
+    }
+
+    private static JsonObject json(Found found, Confidence interval) {
+        return new JsonObject()
+                .with("of", found.conclusive())
+                .with("share", (double) found.count(Answer.VIOLATED) / found.conclusive())
+                .with("low95", interval.low())
+                .with("high95", interval.high());
+    }
+
+    private static JsonObject json(Number number) {
+        var json =
+                new JsonObject()
+                        .with("n", number.values().length)
+                        .with("mean", number.mean())
+                        .with("sd", number.deviation())
+                        .with("low95", number.interval().map(Confidence::low))
+                        .with("high95", number.interval().map(Confidence::high));
+        SweepCells.QUANTILES.forEach((name, share) -> json.with(name, number.quantile(share)));
+        return json;
+    }
+
+    private JsonObject json(Row row) {
+        var numbers = new JsonObject();
+        cells.names().forEach(name -> numbers.with(name, cells.number(row, name)));
+        return new JsonObject()
+                .with("seed", row.seed())
+                .with("answer", row.answer())
+                .with("exitCode", row.exitCode())
+                .with("signature", row.signature())
+                .with("fingerprint", row.fingerprint())
+                .with("numbers", numbers);
+    }
+
+    /// A line for each cell, with the metrics that differ most between them.
+    public String text() {
+        var lines = new ArrayList<String>();
+        lines.add(headline(false));
+        leftOut().ifPresent(lines::add);
+        var shown = contrasts.subList(0, Math.min(MOST_SHOWN, contrasts.size()));
+        var table = new ArrayList<List<String>>();
+        var head =
+                new ArrayList<>(
+                        List.of(
+                                "",
+                                "held",
+                                "violated",
+                                "inconclusive",
+                                "violated (95 % interval)"));
+        shown.forEach(contrast -> head.add(contrast.name()));
+        table.add(head);
+        int position = 0;
+        for (var found : cells.all()) {
+            var row = new ArrayList<>(List.of(found.cell().words()));
+            if (found.cell().isSkipped()) {
+                row.add("skipped: " + found.cell().skipped());
+            } else {
+                for (var answer : Answer.values()) {
+                    row.add(Quantity.count(found.count(answer)));
+                }
+                row.add(
+                        found.violated()
+                                .map(interval -> String.join(" to ", interval.percent()))
+                                .orElse("–"));
+                for (var contrast : shown) {
+                    row.add(contrast.text(position));
+                }
+                position++;
+            }
+            table.add(row);
+        }
+        if (cells.all().getFirst().cell().values().size() <= MOST_VARIED) {
+            lines.addAll(Columns.aligned(table));
+        } else {
+            lines.add(Quantity.count(cells.all().size(), "cell") + ": see cells.csv");
+        }
+        if (contrasts.isEmpty() && cells.compared() > 1) {
+            lines.add("no metric differs between the cells by more than chance");
+        } else if (contrasts.size() > shown.size()) {
+            lines.add(
+                    Quantity.count(contrasts.size() - shown.size(), "further metric")
+                            + (contrasts.size() - shown.size() == 1 ? " differs" : " differ")
+                            + " between the cells: see "
+                            + SweepPage.NAME);
+        }
+        if (!influences.isEmpty()) {
+            lines.add("");
+            lines.addAll(influences.lines());
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// Which settings matter for what differs.
+    private static Influences influences(List<Contrast> contrasts, SweepCells cells) {
+        var values = cells.runnable().stream().map(found -> found.cell().values()).toList();
+        var numbers = new LinkedHashMap<String, Influence>();
+        for (var contrast : contrasts) {
+            double[] means =
+                    contrast.cells().stream()
+                            .mapToDouble(it -> it.map(Number::mean).orElse(Double.NaN))
+                            .toArray();
+            Influence.of(values, means).ifPresent(it -> numbers.put(contrast.name(), it));
+        }
+        return new Influences(numbers);
+    }
+
+    Influences influences() {
+        return influences;
+    }
+
+    /// What was run, and how much of it.
+    ///
+    /// @param goesOn whether the sweep still runs
+    String headline(boolean goesOn) {
+        return plan.name()
+                + ", "
+                + (plan.seeds().parts() > 1
+                        ? Quantity.count(plan.size(), "run") + " with the seeds "
+                        : seeds() + " in every cell: ")
+                + plan.seeds()
+                + (isComplete()
+                        ? ""
+                        : (goesOn ? "; still running, after " : "; interrupted after ")
+                                + Quantity.count(plan.done(log))
+                                + " of "
+                                + Quantity.count(plan.size(), "run"));
+    }
+
+    private String seeds() {
+        return plan.seeds().count() == 1
+                ? "one seed"
+                : Quantity.count(plan.seeds().count(), "seed");
+    }
+
+    /// How many cells are not wanted, if there are any.
+    Optional<String> leftOut() {
+        return plan.leftOut() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        plan.leftOut()
+                                + " of "
+                                + Quantity.count(plan.leftOut() + cells.all().size(), "cell")
+                                + (plan.leftOut() == 1
+                                        ? " does not meet the constraints and is left out"
+                                        : " do not meet the constraints and are left out"));
+    }
+
+    /// `sweep.html`.
+    ///
+    /// @param howFar how far it is, if it goes on
+    public String page(Optional<String> howFar) {
+        return new SweepPage(this, plan, cells, contrasts, howFar).html();
+    }
+}

@@ -1,0 +1,222 @@
+package io.faultline.scenario.worker;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.Retelling;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.SimulationException;
+import io.faultline.kernel.Trace;
+import io.faultline.model.runtime.UnsupportedInSimulation;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Sends values from one JVM to another: what Java can serialise, and also records, optional
+/// values, traces and broken runs, which are not made for it.
+final class Wire {
+
+    private Wire() {}
+
+    /// Writes values for another JVM.
+    static Out to(OutputStream stream) throws IOException {
+        return new Out(stream);
+    }
+
+    /// Reads what another JVM writes.
+    static In from(InputStream stream) throws IOException {
+        return new In(stream);
+    }
+
+    /// Writes values.
+    static final class Out extends ObjectOutputStream {
+
+        Out(OutputStream to) throws IOException {
+            super(to);
+            enableReplaceObject(true);
+        }
+
+        /// Writes a value so that the other side gets it now.
+        synchronized void send(Object value) throws IOException {
+            writeObject(value);
+            reset(); // what was sent need not be kept
+            flush();
+        }
+
+        @Override
+        protected Object replaceObject(Object value) {
+            return switch (value) {
+                case Sent sent -> sent;
+                case Optional<?> optional -> new Maybe(optional.orElse(null));
+                case Trace trace -> Entries.of(trace);
+                case SimulationException broken -> Breakdown.of(broken);
+                case Record record when !(record instanceof Serializable) -> Parts.of(record);
+                default -> value;
+            };
+        }
+    }
+
+    /// Reads what [Out] has written.
+    static final class In extends ObjectInputStream {
+
+        In(InputStream from) throws IOException {
+            super(from);
+            enableResolveObject(true);
+        }
+
+        @Override
+        protected Object resolveObject(Object value) {
+            return value instanceof Sent sent ? sent.received() : value;
+        }
+    }
+
+    /// What is sent in the place of a value.
+    private sealed interface Sent extends Serializable {
+        Object received();
+    }
+
+    private record Maybe(Object value) implements Sent {
+        @Override
+        public Object received() {
+            return Optional.ofNullable(value);
+        }
+    }
+
+    /// A record.
+    ///
+    /// @param type the name of its class
+    private record Parts(String type, Object[] values) implements Sent {
+
+        private static final ClassValue<Shape> SHAPES =
+                new ClassValue<>() {
+                    @Override
+                    protected Shape computeValue(Class<?> type) {
+                        return Shape.of(type);
+                    }
+                };
+
+        private record Shape(Constructor<?> constructor, Method... components) {
+
+            static Shape of(Class<?> type) {
+                var components = type.getRecordComponents();
+                var types =
+                        Arrays.stream(components)
+                                .map(RecordComponent::getType)
+                                .toArray(Class<?>[]::new);
+                try {
+                    var constructor = type.getDeclaredConstructor(types);
+                    constructor.setAccessible(true);
+                    return new Shape(
+                            constructor,
+                            Arrays.stream(components)
+                                    .map(RecordComponent::getAccessor)
+                                    .peek(accessor -> accessor.setAccessible(true))
+                                    .toArray(Method[]::new));
+                } catch (NoSuchMethodException e) {
+                    throw new AssertionError("every record has its constructor", e);
+                }
+            }
+        }
+
+        static Parts of(Record record) {
+            var components = SHAPES.get(record.getClass()).components();
+            var values = new Object[components.length];
+            try {
+                for (int i = 0; i < values.length; i++) {
+                    values[i] = components[i].invoke(record);
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot read " + record, e);
+            }
+            return new Parts(record.getClass().getName(), values);
+        }
+
+        @Override
+        public Object received() {
+            try {
+                var loader = Thread.currentThread().getContextClassLoader();
+                return SHAPES.get(Class.forName(type, false, loader))
+                        .constructor()
+                        .newInstance(values);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot make a " + type + " as it was sent", e);
+            }
+        }
+    }
+
+    /// A trace, column by column.
+    private record Entries(long[] times, String[] actors, Observation[] whats, int[] causes)
+            implements Sent {
+
+        static Entries of(Trace trace) {
+            int size = trace.size();
+            var entries =
+                    new Entries(
+                            new long[size], new String[size], new Observation[size], new int[size]);
+            for (var entry : trace) {
+                entries.times[entry.index()] = entry.time().nanos();
+                entries.actors[entry.index()] = entry.actor();
+                entries.whats[entry.index()] = entry.what();
+                entries.causes[entry.index()] = entry.cause();
+            }
+            return entries;
+        }
+
+        @Override
+        public Object received() {
+            var retold = new Retelling();
+            for (int i = 0; i < times.length; i++) {
+                retold.add(
+                        new Trace.Entry(i, new SimTime(times[i]), actors[i], whats[i], causes[i]),
+                        whats[i]);
+            }
+            return retold.trace();
+        }
+    }
+
+    /// A run that broke down, and by what. The classes of what was thrown may be known to the other
+    /// JVM alone.
+    private record Breakdown(long time, String event, long seed, String message, Throwable cause)
+            implements Sent {
+
+        static Breakdown of(SimulationException broken) {
+            var cause = broken.getCause();
+            return new Breakdown(
+                    broken.time().nanos(),
+                    broken.event(),
+                    broken.seed(),
+                    broken.getMessage(),
+                    cause instanceof UnsupportedInSimulation ? cause : new Thrown(cause));
+        }
+
+        @Override
+        public Object received() {
+            return new SimulationException(message, new SimTime(time), event, seed, cause);
+        }
+    }
+
+    /// What was thrown in another JVM, as far as it can be said here.
+    static final class Thrown extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final String text;
+
+        Thrown(Throwable original) {
+            super(original.getMessage());
+            text = original.toString();
+            setStackTrace(original.getStackTrace());
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

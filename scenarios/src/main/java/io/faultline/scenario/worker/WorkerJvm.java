@@ -1,0 +1,213 @@
+package io.faultline.scenario.worker;
+
+import io.faultline.kernel.Progress;
+import io.faultline.scenario.worker.JobMain.Done;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// A JVM that does one job after the other. It ends with this one.
+final class WorkerJvm implements AutoCloseable {
+
+    /// So many of the last lines that it complained of are quoted if it ends before its time.
+    private static final int QUOTED = 20;
+
+    /// How long it takes at most to end, in seconds.
+    private static final int ENDS_WITHIN = 2;
+
+    /// The exit code of a process that got the signal `KILL`.
+    private static final int KILLED = 137;
+
+    /// What the exit code of a process is above if a signal has ended it.
+    private static final int SIGNALLED = 128;
+
+    /// How long a job has to stop after an interrupt, in seconds.
+    private static final int STOPS_WITHIN = 5;
+
+    private final Process process;
+    private final Wire.Out jobs;
+    private final Wire.In answers;
+    private final Deque<String> complaints = new ArrayDeque<>();
+    private final Thread listener;
+    private boolean isNew = true;
+
+    /// Starts one.
+    ///
+    /// @param options for the JVM, beside the class path of this one
+    WorkerJvm(List<String> options) throws IOException {
+        var command = new ArrayList<String>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(options);
+        command.addAll(List.of("-cp", classPath(), JobMain.class.getName()));
+        process = new ProcessBuilder(command).start();
+        listener = Thread.ofPlatform().daemon().name("complaints").start(this::listen);
+        try {
+            jobs = Wire.to(new BufferedOutputStream(process.getOutputStream()));
+            jobs.flush();
+            answers = Wire.from(new BufferedInputStream(process.getInputStream()));
+        } catch (IOException e) {
+            throw lost(e);
+        }
+    }
+
+    /// Where the classes of this program are, however it was started.
+    private static String classPath() {
+        var known = System.getProperty("java.class.path");
+        try {
+            var own =
+                    Path.of(
+                            WorkerJvm.class
+                                    .getProtectionDomain()
+                                    .getCodeSource()
+                                    .getLocation()
+                                    .toURI());
+            return own + File.pathSeparator + known;
+        } catch (URISyntaxException e) {
+            return known;
+        }
+    }
+
+    private void listen() {
+        try (var lines =
+                new BufferedReader(
+                        new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8))) {
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                synchronized (complaints) {
+                    complaints.add(line);
+                    if (complaints.size() > QUOTED) {
+                        complaints.remove();
+                    }
+                }
+            }
+        } catch (IOException e) {
+            // It has ended.
+        }
+    }
+
+    /// Has a job done, and waits for what comes of it.
+    ///
+    /// @throws LostJvmException if the JVM ends first
+    Done run(Job<?> job, Consumer<Running> watcher) {
+        isNew = false;
+        Remote running = null;
+        try {
+            jobs.send(job);
+            while (true) {
+                var said = answers.readObject();
+                if (said instanceof Done done) {
+                    return done;
+                }
+                if (said == JobMain.Finished.NOW) {
+                    if (running != null) {
+                        running.isFinished = true;
+                    }
+                } else if (running == null) {
+                    running = new Remote((Progress) said);
+                    watcher.accept(running);
+                } else {
+                    running.progress = (Progress) said;
+                }
+            }
+        } catch (IOException e) {
+            if (running != null && running.isInterrupted) {
+                throw new AbandonedJobException(e);
+            }
+            throw lost(e);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("this JVM lacks a class that the other one has", e);
+        }
+    }
+
+    /// Whether it has done no job yet.
+    boolean isNew() {
+        return isNew;
+    }
+
+    /// Whether it could do another job.
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    private LostJvmException lost(IOException cause) {
+        try {
+            // It is about to end, or else it does not keep to the protocol.
+            boolean hasEnded = process.waitFor(ENDS_WITHIN, TimeUnit.SECONDS);
+            process.destroyForcibly();
+            int code = process.waitFor();
+            listener.join();
+            synchronized (complaints) {
+                return new LostJvmException(
+                        hasEnded ? ended(code) : "has sent something else than results",
+                        hasEnded && code > SIGNALLED,
+                        List.copyOf(complaints),
+                        cause);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new LostJvmException("has ended", false, List.of(), cause);
+        }
+    }
+
+    private static String ended(int code) {
+        return "has ended with exit code "
+                + code
+                + (code == KILLED
+                        ? ": it was killed, as the operating system does when memory is short"
+                        : "");
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+    }
+
+    /// A simulation in the other JVM.
+    private final class Remote implements Running {
+        private volatile Progress progress;
+        private volatile boolean isInterrupted;
+        private volatile boolean isFinished;
+
+        Remote(Progress progress) {
+            this.progress = progress;
+        }
+
+        @Override
+        public Progress progress() {
+            return progress;
+        }
+
+        /// A JVM that spends all its time collecting garbage, or in one long call, is killed.
+        @Override
+        public void interrupt() {
+            if (isFinished) {
+                return;
+            }
+            isInterrupted = true;
+            CompletableFuture.delayedExecutor(STOPS_WITHIN, TimeUnit.SECONDS)
+                    .execute(() -> {
+                        if (!isFinished) {
+                            process.destroyForcibly();
+                        }
+                    });
+            try {
+                jobs.send(JobMain.Interrupt.NOW);
+            } catch (IOException e) {
+                // It has ended, and so has the simulation.
+            }
+        }
+    }
+}

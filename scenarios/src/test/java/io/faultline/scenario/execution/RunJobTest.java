@@ -1,0 +1,63 @@
+package io.faultline.scenario.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.worker.Job;
+import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.WorkerPool;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// A run that is made in another JVM.
+class RunJobTest {
+
+    private static final WorkerPool OTHERS =
+            new WorkerPool(() ->
+                    List.of(
+                            "-XX:TieredStopAtLevel=1",
+                            "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"));
+
+    private static Scenario scenario() {
+        var text = Catalogue.load().find("three-regions");
+        return new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of()).drawn();
+    }
+
+    @Test
+    void itsCourseIsThatOfARunHere() {
+        var options = new Run.Options("as before", "");
+        var watched = new ArrayList<Running>();
+        var there = OTHERS.run(RunJob.of(scenario(), options), watched::add, _ -> true, _ -> false);
+        var here = new InProcessRunner().run(scenario(), options);
+
+        assertThat(there.trace().entries()).isEqualTo(here.trace().entries());
+        assertThat(there).usingRecursiveComparison().ignoringFields("trace").isEqualTo(here);
+        assertThat(watched).hasSize(1);
+    }
+
+    /// Says which JVM does it.
+    record Who() implements Job<Long> {
+
+        @Override
+        public Long run(Consumer<Running> watcher) {
+            return ProcessHandle.current().pid();
+        }
+    }
+
+    @Test
+    void aJvmDoesOneJobAfterTheOtherUntilSomethingGoesOnInIt() {
+        long first = OTHERS.run(new Who(), _ -> {}, _ -> false, _ -> false);
+        long second = OTHERS.run(new Who(), _ -> {}, _ -> true, _ -> false);
+        assertThat(second).isNotEqualTo(first);
+        assertThat(OTHERS.run(new Who(), _ -> {}, _ -> true, _ -> false)).isEqualTo(second);
+    }
+}

@@ -1,0 +1,103 @@
+package io.faultline.scenario.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.Probability;
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.campaign.Lossy;
+import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.campaign.Seeds;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// What the page of a search says.
+class SearchPageTest {
+
+    private static final String REPLAY = "./faultline run '<b>&\"</script>.yaml'";
+
+    @TempDir private Path folder;
+    private int files;
+
+    @Test
+    void failuresAreShownWithTheirFirstSeedAndHowToRepeatThem() throws IOException {
+        var report = search("1..60", 2);
+        var group = report.groups().getFirst();
+        assertThat(new SearchPage(report).html())
+                .contains("<span class=\"word\">Failures</span> lossy")
+                .contains(group.getValue().count() + " runs</span> <code>" + group.getKey())
+                .contains("First with seed <b>" + group.getValue().seed() + "</b>")
+                .contains("--seed " + group.getValue().seed() + "</code>")
+                .contains("faultline shrink ")
+                .contains("<td class=\"no\">never</td>");
+    }
+
+    @Test
+    void whatIsWrittenByOthersIsText() throws IOException {
+        var page = new SearchPage(search("1..5", 1)).html();
+        assertThat(page).contains("run '&lt;b&gt;&amp;&quot;&lt;/script&gt;.yaml'");
+        assertThat(page.split("</script>", -1)).hasSize(2);
+    }
+
+    @Test
+    void theNumberOfThreadsDoesNotMatter() throws IOException {
+        assertThat(new SearchPage(search("1..60", 3)).html())
+                .isEqualTo(new SearchPage(search("1..60", 1)).html());
+    }
+
+    /// As much is known after all seeds as the summary says, and every step is a seed that was run.
+    @Test
+    void whatIsNewGrowsToAllThatWasFound() throws IOException {
+        var report = search("1..60", 2);
+        var news = report.news();
+        assertThat(news)
+                .filteredOn(one -> !one.signature().isEmpty())
+                .extracting(News::signature)
+                .containsExactlyInAnyOrderElementsOf(report.summary().groups().keySet());
+        assertThat(news.stream().flatMap(one -> one.meetings().stream()))
+                .hasSize(
+                        report.summary().coverage().runs().values().stream()
+                                .mapToInt(row -> row.size())
+                                .sum())
+                .doesNotHaveDuplicates();
+        assertThat(news).extracting(News::runs).isSorted().allMatch(runs -> runs <= 60);
+    }
+
+    @Test
+    void aSearchThatProvedNothingSaysSo() throws IOException {
+        var nothing = search(Seeds.parse("1..3").part(4, 4), 1);
+        assertThat(new SearchPage(nothing).html())
+                .contains("banner inconclusive")
+                .contains("No run was counted: this search proves nothing.");
+    }
+
+    private SearchReport search(String seeds, int threads) throws IOException {
+        return search(Seeds.parse(seeds), threads);
+    }
+
+    private SearchReport search(Seeds seeds, int threads) throws IOException {
+        var plan =
+                new Search.Plan(
+                        Lossy.scenario(),
+                        List.of(),
+                        REPLAY,
+                        seeds,
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        Optional.empty(),
+                        new Probability(0));
+        try (var log = RunLog.open(folder.resolve(files++ + ".ndjson"))) {
+            var search = new Search(plan);
+            var ending =
+                    new Campaign(search, log, new LocalEngine(threads), Optional.empty()).run();
+            return new SearchReport(search, ending, "test");
+        }
+    }
+}

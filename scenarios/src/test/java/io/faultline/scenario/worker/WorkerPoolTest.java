@@ -1,0 +1,96 @@
+package io.faultline.scenario.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.kernel.Progress;
+import io.faultline.kernel.SimTime;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// A JVM that does jobs may end at any time.
+class WorkerPoolTest {
+
+    /// Ends its JVM in the middle.
+    private record Fatal(int code) implements Job<String> {
+
+        @Override
+        public String run(Consumer<Running> watcher) {
+            watcher.accept(new Begun());
+            System.err.println("a last line");
+            Runtime.getRuntime().halt(code);
+            return "";
+        }
+    }
+
+    private record Endless() implements Job<String> {
+
+        @Override
+        public String run(Consumer<Running> watcher) {
+            watcher.accept(new Begun());
+            return new CompletableFuture<String>().join();
+        }
+    }
+
+    /// Says how many such jobs its JVM has done.
+    private record Counting() implements Job<Integer> {
+
+        private static int done;
+
+        @Override
+        public Integer run(Consumer<Running> watcher) {
+            return ++done;
+        }
+    }
+
+    private record Begun() implements Running {
+
+        @Override
+        public Progress progress() {
+            return new Progress(new SimTime(0), 0, 0, 0);
+        }
+
+        @Override
+        public void interrupt() {}
+    }
+
+    @Test
+    void whoeverWaitsForAJobHearsHowItsJvmHasEnded() {
+        var simulations = new ArrayList<Running>();
+        var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        assertThatThrownBy(() -> jvms.run(new Fatal(3), simulations::add, _ -> true, _ -> false))
+                .isInstanceOf(LostJvmException.class)
+                .hasMessageContainingAll("has ended with exit code 3", "a last line");
+        assertThat(simulations).hasSize(1);
+        simulations.getFirst().interrupt(); // It is over, so nothing is to be done.
+    }
+
+    @Test
+    void whatEarlierJobsMayHaveSpoiledIsDoneAgainInANewJvm() {
+        var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        assertThat(count(jvms, false)).isEqualTo(1);
+        assertThat(count(jvms, false)).isEqualTo(2);
+        assertThat(count(jvms, true)).isEqualTo(1);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "validation",
+            matches = "true",
+            disabledReason = "waits five seconds")
+    void aJobThatIgnoresAnInterruptIsKilled() {
+        var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        assertThatThrownBy(() -> jvms.run(new Endless(), Running::interrupt, _ -> true, _ -> false))
+                .isInstanceOf(AbandonedJobException.class);
+    }
+
+    private static int count(WorkerPool jvms, boolean isShort) {
+        return jvms.run(new Counting(), _ -> {}, _ -> true, _ -> isShort);
+    }
+}
