@@ -1,4 +1,4 @@
-# Three untouched ZooKeeper servers, of which the leader crashes again and again, and a client that writes.
+# Three unmodified ZooKeeper servers and a client that writes. The leader crashes repeatedly.
 apiVersion: faultline/v2
 name: zookeeper
 programs:

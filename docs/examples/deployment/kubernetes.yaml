@@ -1,9 +1,9 @@
-# A search on as many pods as there are indices. Each pod runs one shard, in a folder that all of them can write:
+# A search on one pod per index. Each pod runs a subset of the seeds and writes to a shared directory:
 #
 #   kubectl create -f kubernetes.yaml
 #   kubectl wait --for=condition=complete --timeout=24h job/search
 #
-# Change the image, the claim, the command, and both numbers of shards.
+# Change the image, the claim, the command, and the pod count in both places.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -27,7 +27,7 @@ spec:
               where=--out
               [ ! -e "$out/runs.ndjson" ] || where=--resume
               faultline search three-regions --seeds 1..1000000 --shard "$((JOB_COMPLETION_INDEX + 1))/20" "$where" "$out"
-              # What the runs have found is no failure of the pod, which would be tried again.
+              # A failing seed must not fail the pod, which would then be retried.
               case $? in [0-5] | 70) ;; *) exit 1 ;; esac
           resources:
             limits: { cpu: "2", memory: 4Gi }

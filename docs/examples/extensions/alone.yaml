@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: alone
-about: actors of your own and nothing else; the canary that is not answered loses its node
+about: custom actors only; the node of the canary that gets no response crashes
 topology: { partitions: 0, nodes: 3, network: { latency: 1ms..3ms } }
 protocol:
   actors:

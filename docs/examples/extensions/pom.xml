@@ -21,7 +21,7 @@
   <build>
     <finalName>own-code</finalName>
     <plugins>
-      <!-- Finds a JDK 25 on the machine, also where Maven itself runs on an older one. -->
+      <!-- Finds a JDK 25 on the machine, even if Maven itself runs on an older JDK. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -45,7 +45,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- The option is not needed; with it, events that wait are more than ten times faster. -->
+      <!-- Optional: makes blocking events more than ten times faster. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: forgotten-vote
-about: members of a MicroRaft group keep neither their votes nor their logs, and crash now and then
+about: members of a MicroRaft group persist neither votes nor logs, and crash repeatedly
 params: { disk: false }
 topology: { partitions: 0, nodes: 6, network: { latency: 1ms..3ms, loss: 0.5% } }
 protocol:

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: raft
-about: the leader of a MicroRaft group crashes, is cut off, is heard by nobody, hears nobody and is paused
+about: the leader of a MicroRaft group crashes, is isolated, cannot send, cannot receive and is paused
 topology: { partitions: 0, nodes: 6, network: { latency: 1ms..3ms } }
 protocol:
   actors:

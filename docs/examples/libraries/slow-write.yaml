@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: slow-write
-about: MicroRaft 0.9 has a write that is sent right after a linearizable read wait for the next heartbeat
+about: in MicroRaft 0.9, a write sent immediately after a linearizable read waits for the next heartbeat
 topology: { partitions: 0, nodes: 6, network: { latency: 1ms..3ms } }
 protocol:
   actors:

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: swim
-about: five members of a ScaleCube cluster, of which one crashes and another is cut off
+about: a ScaleCube cluster of five members; one crashes and another is isolated
 topology: { partitions: 0, nodes: 5, network: { latency: 1ms..3ms } }
 protocol:
   actors:

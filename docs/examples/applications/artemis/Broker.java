@@ -1,6 +1,6 @@
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 
-/// A broker as `broker.xml` describes it.
+/// Starts the broker that `broker.xml` configures.
 class Broker {
 
     public static void main(String... args) throws Exception {

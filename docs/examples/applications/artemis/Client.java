@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Sends entries to a queue, and looks which are there.
+/// Sends entries to a queue, and verifies that they are there.
 class Client {
 
     private static final String BROKERS =

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: artemis
-about: two brokers of Artemis, of which one has a copy of what the other one stores; the first one is killed
+about: an Artemis broker replicates to a backup, and the primary is killed
 programs:
   libraries:
     - org.apache.activemq:artemis-server:2.44.0

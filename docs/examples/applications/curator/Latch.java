@@ -4,10 +4,10 @@ import org.apache.curator.retry.RetryForever;
 
 import java.net.InetAddress;
 
-/// Wants to lead, and says each second whether it believes to do so.
+/// Competes for leadership, and prints every second whether it considers itself the leader.
 class Latch {
 
-    /// @param servers with their ports, as clients of ZooKeeper take them
+    /// @param servers a ZooKeeper connection string
     public static void main(String... servers) throws Exception {
         var curator =
                 CuratorFrameworkFactory.newClient(servers[0], 5_000, 3_000, new RetryForever(200));

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: curator-two-leaders
-about: three clients want to lead, by the LeaderLatch of Curator; when all faults are over, one of them must
+about: three clients compete for Curator's LeaderLatch; after the faults, exactly one must lead
 params: { curator: 5.5.0 }
 programs:
   libraries:

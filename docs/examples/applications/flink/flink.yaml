@@ -1,11 +1,11 @@
 apiVersion: faultline/v2
 name: flink
-about: a job of Flink that adds numbers, while its task managers are killed in turn
+about: a Flink job adds numbers while its task managers are killed in turn
 programs:
   libraries: ["org.apache.flink:flink-clients:2.1.0", "org.slf4j:slf4j-simple:1.7.36"]
   client: { main: Sum.java }
   jobmanager:
-    like: client # has the classes of the job, too
+    like: client # also needs the job's classes
     main: org.apache.flink.runtime.entrypoint.StandaloneSessionClusterEntrypoint
     arguments: [--configDir, /conf]
     files:
@@ -35,7 +35,7 @@ programs:
 topology: { network: { latency: 1ms } }
 phases: { warmup: 20s, chaos: 90s, quiet: 60s }
 faults:
-  # A task manager that is away for 5 s stops the job for up to 18 s, since Flink waits longer after
+  # A task manager that is down for 5 s stalls the job for up to 18 s, since Flink waits longer after
   # each failed start.
   - every: 30s
     for: 5s

@@ -6,7 +6,7 @@ import io.faultline.client.Entries;
 import java.time.Duration;
 import java.util.List;
 
-/// Puts entries into a map, and looks for them.
+/// Puts entries into a map, and verifies them.
 class Client {
 
     /// @param args `write` or `look`

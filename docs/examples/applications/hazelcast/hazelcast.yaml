@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: hazelcast
-about: three members of Hazelcast keep a map with one backup of each entry, and one of them at a time is killed
+about: three Hazelcast members store a map with one backup per entry, and are killed one at a time
 programs:
   libraries: ["com.hazelcast:hazelcast:5.5.0"]
   hazelcast1:

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: kafka
-about: three brokers of Kafka in KRaft mode, a producer and a consumer; one broker at a time is killed
+about: three Kafka brokers in KRaft mode, a producer and a consumer; one broker at a time is killed
 programs:
   libraries: ["org.apache.kafka:kafka_2.13:4.1.1"]
   kafka1:

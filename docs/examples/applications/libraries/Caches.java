@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Caffeine: a cache with a limit, whose entries expire, and one with weak values.
 class Caches {
 
-    @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // It is what is tried.
+    @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // Collection is under test.
     public static void main(String[] arguments) throws Exception {
         var removed = new AtomicInteger();
         var cache =

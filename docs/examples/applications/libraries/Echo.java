@@ -17,7 +17,7 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/// Netty: a server that says in capitals what it hears, and a client that it lets wait then.
+/// Netty: a server that echoes in upper case, and a client that is then left waiting.
 class Echo {
 
     private static class Server extends SimpleChannelInboundHandler<String> {

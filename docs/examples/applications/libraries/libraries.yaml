@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: libraries
-about: seven libraries as they are, each used by a small program
+about: seven unmodified libraries, each used by a small program
 programs:
   libraries:
     - com.github.ben-manes.caffeine:caffeine:3.2.2

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
 
-/// How clients use the service.
+/// Writes entries to the service, or verifies that none was lost.
 class Client {
 
-    /// @param args `write`, to store one entry after the other, or `look`, for all that are there
+    /// @param args `write` to store entries continuously, or `look` to verify them
     public static void main(String... args) throws Exception {
         if (args[0].equals("write")) {
             Entries.write(Duration.ofMillis(100), entry -> ask("add " + entry, "stored"));
@@ -22,7 +22,7 @@ class Client {
         }
     }
 
-    /// @param last the line with which the answer ends
+    /// @param last the line that ends the response
     /// @return the lines before it
     private static List<String> ask(String question, String last) throws IOException {
         try (var server = new Socket("server", 7070);

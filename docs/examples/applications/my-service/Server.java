@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.NoSuchElementException;
 import java.util.Scanner;
 
-/// A service with a file: `add TEXT` stores a line and answers `stored`; `list` answers with all
-/// lines, and a point after them.
+/// A file-backed service. `add TEXT` appends a line and responds with `stored`; `list` returns all
+/// lines, followed by a line with a single dot.
 class Server {
 
     private static final Path FILE = Path.of("lines.txt");
@@ -34,7 +34,7 @@ class Server {
                         out.println(".");
                     }
                 } catch (IOException | NoSuchElementException e) {
-                    System.err.println(e); // The client has gone.
+                    System.err.println(e); // The client disconnected.
                 }
             }
         }

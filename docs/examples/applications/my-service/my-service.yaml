@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: my-service
-about: a service loses its power now and then; does it lose what it has acknowledged?
+about: a service suffers repeated power failures; does it lose acknowledged writes?
 programs:
   enableAssertions: true
   server: { main: Server.java }

@@ -7,10 +7,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 
-/// A member of a cluster that has one worker, on any of its nodes.
+/// A member of a cluster that runs one singleton worker.
 class Node {
 
-    /// What the worker can be asked.
+    /// A message to the worker.
     interface Order {}
 
     public static void main(String... args) {
@@ -23,7 +23,7 @@ class Node {
                 "cluster");
     }
 
-    /// Tells when it begins and when it ends, as a client with a lock does.
+    /// Reports its start and stop as the acquisition and release of a lock.
     private static Behavior<Order> worker() {
         return Behaviors.setup(_ -> {
             Calls.make("acquire work", () -> "");

@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: pekko
-about: a cluster of Pekko is to have one worker at a time; nodes are cut off, and start again
-# When no other node has answered for so long, the first of the seed-nodes begins a cluster of its own, which stays.
+about: a Pekko cluster must run one worker at a time while nodes are isolated and restarted
+# If no other node responds within this time, the first seed node forms a separate cluster permanently.
 params: { alone: 5s }
 programs:
   libraries: ["org.apache.pekko:pekko-cluster-typed_2.13:1.4.0", "org.slf4j:slf4j-simple:2.0.17"]

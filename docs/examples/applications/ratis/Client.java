@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// Sends entries to the leader, and looks for them on each server.
+/// Sends entries to the leader, and verifies them on each server.
 class Client {
 
     /// @param args `write` or `look`
@@ -28,7 +28,7 @@ class Client {
                 Entries.look(
                         List.of("ratis1", "ratis2", "ratis3"),
                         server -> {
-                            // The server has to have all that came before this.
+                            // The server must have applied all earlier entries.
                             long now =
                                     answer(cluster.io().send(Message.valueOf("look")))
                                             .getLogIndex();

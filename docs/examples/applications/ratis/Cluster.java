@@ -5,7 +5,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// The servers that keep entries together.
+/// The servers of the Raft group.
 final class Cluster {
 
     static final int PORT = 6000;

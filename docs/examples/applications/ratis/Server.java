@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A server of Apache Ratis, whose state is a list of entries.
+/// An Apache Ratis server whose state is a list of entries.
 class Server {
 
-    /// All entries in the order of the log, which is read anew at each start.
+    /// All entries in log order. The log is replayed at each start.
     private static final class Entries extends BaseStateMachine {
         private final List<String> entries = new CopyOnWriteArrayList<>();
 

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: ratis
-about: three servers of Apache Ratis, with gRPC over Netty; they lose their power one at a time
+about: three Apache Ratis servers, using gRPC over Netty, lose power one at a time
 programs:
   libraries:
     - org.apache.ratis:ratis-server:3.2.0

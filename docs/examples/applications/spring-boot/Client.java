@@ -8,13 +8,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 
-/// Orders one thing after the other, and looks for them later.
+/// Places orders continuously, and verifies them later.
 class Client {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
 
-    /// @param args `write`, to order, or `look`, for all orders that are there
+    /// @param args `write` to place orders, or `look` to verify them
     public static void main(String... args) throws Exception {
         if (args[0].equals("write")) {
             Entries.write(Duration.ofMillis(200), entry -> ask("POST", "/" + entry));

@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 
-/// Takes orders, and stores them in a database that is a file.
+/// Takes orders, and stores them in a file-backed database.
 @EnableAutoConfiguration
 @RestController
 public class Shop {

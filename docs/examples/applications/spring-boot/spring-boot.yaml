@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: spring-boot
-about: a web application loses its power; are all orders there that it has confirmed?
+about: a web application loses power; do all confirmed orders survive?
 programs:
   libraries:
     - org.springframework.boot:spring-boot-starter-web:4.0.10

@@ -4,10 +4,10 @@ import org.apache.zookeeper.ZooKeeper;
 
 import java.util.List;
 
-/// Looks which nodes each server has.
+/// Lists the znodes on each server.
 class Reader {
 
-    /// @param servers with their ports
+    /// @param servers the servers, each as `host:port`
     public static void main(String... servers) throws Exception {
         Entries.look(
                 List.of(servers),
@@ -15,9 +15,9 @@ class Reader {
                     var client = new ZooKeeper(server, 5_000, _ -> {});
                     try {
                         client.sync(
-                                "/", (_, _, _) -> {}, null); // What follows is not older than this.
+                                "/", (_, _, _) -> {}, null); // Prevents stale reads below.
                         var nodes = client.getChildren("/", false);
-                        nodes.remove("zookeeper"); // which is there from the start
+                        nodes.remove("zookeeper"); // built in
                         return nodes;
                     } finally {
                         client.close();

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: zookeeper-different-data
-about: three ZooKeeper servers are killed and cut off at random, and their disks are slow; do all of them have the same data then?
+about: three ZooKeeper servers are killed and cut off at random, and their disks are slow; do they end up with the same data?
 params: { release: 3.4.10 }
 programs:
   libraries:

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: zookeeper-first-snapshot
-about: three ZooKeeper servers lose their power at random, soon after their first start; does each of them start again?
+about: three ZooKeeper servers lose power at random soon after their first start; can each of them restart?
 params: { release: 3.9.6 }
 programs:
   libraries:

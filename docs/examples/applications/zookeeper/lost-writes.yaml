@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: zookeeper-lost-writes
-about: five ZooKeeper servers are killed and start again at random; does each of them have every write that was acknowledged?
+about: five ZooKeeper servers are killed and restarted at random; does each of them have every acknowledged write?
 params: { release: 3.9.3 }
 programs:
   libraries:

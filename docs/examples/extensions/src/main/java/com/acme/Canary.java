@@ -16,7 +16,7 @@ import io.faultline.model.observation.Observed.OwnObservation;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Calls another canary again and again, and says whether it was answered.
+/// Calls another canary periodically, and observes whether it responds.
 public record Canary(
         @Setting("where it lives") NodeId node,
         @Setting("whom it calls; nobody if left out") Optional<String> calls,
@@ -24,13 +24,14 @@ public record Canary(
                 Duration period)
         implements OwnActor {
 
-    /// The other one has answered.
+    /// The other canary responded.
     public record Answered(String other, Duration after) implements OwnObservation {}
 
-    /// The other one has not answered in time.
+    /// The other canary did not respond in time.
     public record Unanswered(String other, int inARow) implements OwnObservation {}
 
-    /// Are you there? Not sent again if it is lost.
+    /// A probe. It is not retransmitted if lost.
+/// Yes.|/// The response to a probe.
     record Call(String from, int number) implements OwnMessage {
         @Override
         public boolean isReliable() {
@@ -51,7 +52,7 @@ public record Canary(
         return new Bird(name, world.node(node), this, world);
     }
 
-    /// The canary itself.
+    /// The actor, which holds the state of one run.
     @Entity
     static class Bird extends Guest {
         private final Canary settings;
@@ -67,7 +68,7 @@ public record Canary(
             this.world = world;
         }
 
-        /// Whether so many calls in a row were not answered.
+        /// Whether the given number of consecutive calls went unanswered.
         boolean isAlone(int misses) {
             return inARow >= misses;
         }
@@ -85,7 +86,7 @@ public record Canary(
             timer(settings.period().toNanos(), Turn.TIMER.ofNobody(), () -> this.look());
         }
 
-        /// The time for an answer is over.
+        /// Handles the timeout of a call.
         public void look() {
             if (defers(() -> this.look())) {
                 return;

@@ -36,7 +36,7 @@ public record Greeter(@Setting("where it runs") NodeId node) implements Program 
                 }
             };
 
-    /// What the protobuf compiler writes for `rpc Greet(Name) returns (Greeting)`.
+    /// The code that the protobuf compiler generates for `rpc Greet(Name) returns (Greeting)`.
     static final MethodDescriptor<String, String> GREET =
             MethodDescriptor.<String, String>newBuilder()
                     .setType(MethodType.UNARY)

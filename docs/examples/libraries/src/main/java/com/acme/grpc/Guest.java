@@ -13,8 +13,8 @@ import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// Wants to be greeted once a second, by a blocking stub with a deadline, and tries again if that
-/// is exceeded.
+/// Calls the greeter once a second through a blocking stub, and retries when the deadline is
+/// exceeded.
 public record Guest(
         @Setting("where it runs") NodeId node,
         @Setting(value = "how long a call may take", byDefault = "300ms") Duration deadline,

@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// gRPC over the network of a run, for calls with one request and one response.
+/// A gRPC channel over the simulated network, for unary calls.
 public final class MachineChannel extends Channel {
 
     private record Call(int number, String method, byte[] request) {}
@@ -42,7 +42,7 @@ public final class MachineChannel extends Channel {
         machine.onMessage((_, what) -> {
             var answer = (Answer) what;
             var call = calls.remove(answer.number);
-            if (call != null) { // else it is too late
+            if (call != null) { // otherwise the response is late
                 call.end(Status.fromCode(answer.code).withDescription(answer.why), answer.response);
             }
         });
@@ -119,7 +119,7 @@ public final class MachineChannel extends Channel {
         }
     }
 
-    /// Answers calls of others.
+    /// Serves incoming calls.
     public static void serve(Machine machine, ServerServiceDefinition service) {
         machine.onMessage((client, what) -> {
             var call = (Call) what;

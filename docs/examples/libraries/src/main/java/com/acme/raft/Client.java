@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// Writes one number after another into the replicated map, and reads before that what the key had.
-/// It waits for each answer, asks another member if none comes, and observes its calls, which
-/// `linearizable` judges.
+/// Writes increasing numbers to the replicated map, reading the key before each write. It waits for
+/// each response, tries another member on a timeout, and observes its calls for the `linearizable`
+/// check.
 public record Client(
         @Setting("where it runs") NodeId node,
         @Setting(value = "between two writes", byDefault = "100ms") Duration pause,
@@ -33,7 +33,7 @@ public record Client(
     private static final int KEYS = 20;
     private static final String NUMBER = "number";
 
-    /// A number is in the map.
+    /// A write was acknowledged.
     public record Wrote(int number, Duration took) implements OwnObservation {}
 
     @Override
@@ -41,7 +41,7 @@ public record Client(
         var replies = new LinkedBlockingQueue<Reply>();
         machine.onMessage((_, what) -> replies.add((Reply) what));
         var group = new Group(machine, replies, patience);
-        // The group takes the greatest number for the newest, so a new start goes on counting.
+        // The highest number wins, so a restarted client must continue counting upwards.
         for (int number = machine.disk().get(NUMBER, 0) + 1; ; number++) {
             machine.disk().put(NUMBER, number);
             machine.disk().flush();

@@ -35,12 +35,12 @@ public record Member(
 
     record Id(String getId) implements RaftEndpoint {}
 
-    /// What a client asks for, and what it is answered.
+    /// A client's request, and the response to it.
     record Request(int number, Object operation) {}
 
     record Reply(int number, Object result) {}
 
-    /// It leads, or no longer does.
+    /// The member gained or lost leadership.
     public record Role(String role, int term) implements OwnObservation {}
 
     private record Wire(Machine machine) implements Transport {

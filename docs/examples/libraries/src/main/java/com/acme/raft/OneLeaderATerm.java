@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// What Raft promises of elections.
+/// Raft's election safety: at most one leader per term.
 public record OneLeaderATerm() implements OwnInvariant {
 
     @Override

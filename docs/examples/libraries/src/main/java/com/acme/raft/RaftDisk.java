@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What a member stores, on the disk of its machine.
+/// A member's persistent state, on the simulated disk.
 record RaftDisk(MachineDisk disk) implements RaftStore {
 
     private static String entry(long index) {
@@ -27,7 +27,7 @@ record RaftDisk(MachineDisk disk) implements RaftStore {
         return String.format(Locale.ROOT, "snapshot/%019d/", index);
     }
 
-    /// What was stored before the member crashed, if anything was.
+    /// Returns the state persisted before the last crash, if any.
     Optional<RestoredRaftState> restored() {
         RaftEndpointPersistentState endpoint = disk.get("endpoint", null);
         RaftGroupMembersView members = disk.get("members", null);
@@ -46,7 +46,7 @@ record RaftDisk(MachineDisk disk) implements RaftStore {
         return Optional.of(new RestoredRaftState(endpoint, members, term, snapshot, log));
     }
 
-    /// The last snapshot of which all chunks are there.
+    /// Returns the latest complete snapshot.
     private SnapshotEntry lastSnapshot() {
         for (var name : disk.names("snapshot/").reversed()) {
             SnapshotChunk chunk = disk.get(name, null);

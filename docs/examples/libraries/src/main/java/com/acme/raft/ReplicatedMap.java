@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// What the group agrees on: the highest number that was written for each key. So a write that
-/// arrives late, or twice, does no harm.
+/// The replicated state: the highest number written for each key. Late or duplicate writes are
+/// therefore harmless.
 class ReplicatedMap implements StateMachine {
 
     record Write(String key, int number) {}
@@ -32,7 +32,7 @@ class ReplicatedMap implements StateMachine {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // It is what takeSnapshot has given away.
+    @SuppressWarnings("unchecked") // takeSnapshot produced this value.
     public void installSnapshot(long index, List<Object> chunks) {
         numbers = new TreeMap<>((TreeMap<String, Integer>) chunks.getFirst());
     }

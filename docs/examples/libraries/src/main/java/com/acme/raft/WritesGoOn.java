@@ -8,7 +8,7 @@ import io.faultline.report.goal.Reach;
 
 import java.time.Duration;
 
-/// The client gets on.
+/// The client makes progress.
 public record WritesGoOn(
         @Setting(value = "how long a write may take", byDefault = "1s") Duration patience)
         implements OwnGoal {

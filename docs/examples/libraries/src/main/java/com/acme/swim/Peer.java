@@ -20,7 +20,7 @@ import reactor.core.publisher.Sinks;
 
 import java.util.List;
 
-/// A member of a ScaleCube cluster, which finds out by SWIM who the others are.
+/// A member of a ScaleCube cluster, which tracks membership with SWIM.
 public record Peer(@Setting("where it runs") NodeId node) implements Program {
 
     /// A member was added, or is leaving, or was removed.
