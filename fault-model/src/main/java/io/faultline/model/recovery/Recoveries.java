@@ -257,7 +257,9 @@ final class Recoveries {
         }
     }
 
+    /// An attempt is under way from the moment it has a permit, even while it waits for agreement.
     private void granted(PartitionId partition) {
+        attempts.next(partition);
         if (settings.agreement() == Agreement.MAJORITY) {
             consent.seek(partition, () -> agreed(partition));
         } else {
@@ -270,12 +272,12 @@ final class Recoveries {
         if (isToBeRecovered(partition)) {
             admitted(partition);
         } else {
+            attempts.callOff(partition);
             permits.release(partition).ifPresent(this::granted);
         }
     }
 
     private void admitted(PartitionId partition) {
-        attempts.next(partition);
         boolean mayGoAhead = pauses.enter(partition);
         contacts.begin(partition);
         if (mayGoAhead) {

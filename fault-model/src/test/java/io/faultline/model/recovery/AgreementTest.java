@@ -10,6 +10,7 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.detector.SuspicionPolicy;
 import io.faultline.model.fault.Crash;
+import io.faultline.model.fault.FailingRecovery;
 import io.faultline.model.fault.NetworkSplit;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.Observed.AttemptFinished;
@@ -23,6 +24,7 @@ import io.faultline.model.script.OperatorHeal;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A recovery begins when a majority has noted it. Each message takes 10 ms.
@@ -108,6 +110,21 @@ class AgreementTest {
         run.twoReports(1000, 3).at(1010, new OperatorHeal(new PartitionId(3))).until(5000);
         assertThat(run.brief(LockReleased.class, Paused.class))
                 .containsExactly("1020 LockReleased P3");
+    }
+
+    /// The second attempt has its permit and waits for the majority when P3 is healed and fails
+    /// again.
+    @Test
+    void anAttemptThatWaitsForAgreementKeepsItsNumberWhenItsPartitionFailsAgain() {
+        var run = run(Agreement.MAJORITY);
+        run.at(0, new FailingRecovery(List.of(), Optional.of(1), RecoveryPhase.DETECTING))
+                .twoReports(1000, 3)
+                .during(1100, 6000, alone("n0", "n1"))
+                .at(4000, new OperatorHeal(new PartitionId(3)))
+                .twoReports(5000, 3)
+                .until(30_000);
+        assertThat(run.trace().all(AttemptFinished.class).map(AttemptFinished::attempt))
+                .containsExactly(1, 2);
     }
 
     @Test
