@@ -43,6 +43,7 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.StrictMajority;
 import io.faultline.model.recovery.RecoveryPhase;
+import io.faultline.model.recovery.RecoverySettings.Agreement;
 import io.faultline.model.recovery.RecoverySettings.InProgress;
 import io.faultline.model.recovery.RecoverySettings.OnPauseTimeout;
 import io.faultline.model.recovery.RecoverySettings.PauseSharing;
@@ -88,7 +89,8 @@ public final class ThreeRegions {
                     Optional.empty(),
                     true,
                     Stops.ALL,
-                    false);
+                    false,
+                    Agreement.NONE);
 
     // Made up, so that golden files do not depend on how observations are encoded.
     private static final String FINGERPRINT =

@@ -19,12 +19,16 @@ import java.util.stream.Collectors;
 ///
 /// By default the controller that holds the mandate is read: that of the latest term. Before any
 /// has taken one, it is the first controller that judges and was not announced as a handler.
+///
+/// Terms can go back when members lose their disks. The model does not let the controller of an
+/// earlier term succeed that of a later one, so it is not read, even if both have the same name.
 public final class Authority {
 
     private final Optional<String> name;
     private final Set<String> handlers = new HashSet<>();
     private String holder;
     private long term;
+    private boolean holderIsStale;
 
     private Authority(Optional<String> name) {
         this.name = name;
@@ -98,7 +102,10 @@ public final class Authority {
                 holder = who;
                 term = what instanceof MandateTaken taken ? taken.term() : term;
             }
-            return who.equals(holder) ? what : new Aside(what);
+            if (what instanceof MandateTaken && who.equals(holder)) {
+                holderIsStale = !takesOver;
+            }
+            return who.equals(holder) && !holderIsStale ? what : new Aside(what);
         }
         return what;
     }

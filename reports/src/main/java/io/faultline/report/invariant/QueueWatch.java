@@ -3,12 +3,15 @@ package io.faultline.report.invariant;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.MemberObserved.Brake;
+import io.faultline.model.observation.MemberObserved.RecoveryHeldBack;
 import io.faultline.model.observation.Observed.Drained;
 import io.faultline.model.observation.Observed.Livelock;
 import io.faultline.model.observation.Observed.LockRefused;
 import io.faultline.model.observation.Observed.LockReserved;
 import io.faultline.model.observation.Observed.Queued;
 import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.model.recovery.RecoverySettings.Agreement;
 import io.faultline.report.course.Course;
 import io.faultline.report.text.Quantity;
 
@@ -46,8 +49,10 @@ final class QueueWatch {
 
     /// Nothing is lost from the queue of recoveries that were put off: who was queued is still
     /// there, was drained, or became healthy without that, and that is what its depth says. Who is
-    /// drained asks for the lock at that instant, or is queued again.
-    static void queueConserved(Course course, Breaches breaches) {
+    /// drained asks for the lock at that instant, waits for a failover cooldown, or is queued
+    /// again. With `agreement: each-step` the request first needs a majority, which may never
+    /// answer, so no request is due at that instant.
+    static void queueConserved(Course course, Rules rules, Breaches breaches) {
         var queue = new TreeSet<PartitionId>();
         var drained = new TreeSet<PartitionId>();
         BiConsumer<Trace.Entry, Integer> count =
@@ -69,7 +74,9 @@ final class QueueWatch {
         course.on(Drained.class)
                 .then((entry, it) -> {
                     count.accept(entry, it.count());
-                    drained.addAll(queue);
+                    if (rules.agreement() != Agreement.EACH_STEP) {
+                        drained.addAll(queue);
+                    }
                     queue.clear();
                     course.afterwards(() -> {
                         drained.forEach(partition ->
@@ -83,6 +90,12 @@ final class QueueWatch {
         course.on(Livelock.class).then((entry, it) -> count.accept(entry, it.depth()));
         course.on(LockReserved.class).then((_, it) -> drained.remove(it.partition()));
         course.on(LockRefused.class).then((_, it) -> drained.remove(it.partition()));
+        course.on(RecoveryHeldBack.class)
+                .then((_, it) -> {
+                    if (it.brake() == Brake.COOLDOWN) {
+                        drained.remove(it.partition());
+                    }
+                });
         course.on(StatusChanged.class)
                 .then((_, change) -> {
                     if (change.from() == PartitionStatus.FAILED) {

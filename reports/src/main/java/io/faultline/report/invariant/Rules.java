@@ -6,6 +6,7 @@ import io.faultline.model.detector.Healing;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.Quorum;
 import io.faultline.model.recovery.Level;
+import io.faultline.model.recovery.RecoverySettings.Agreement;
 import io.faultline.model.recovery.RecoverySettings.InProgress;
 import io.faultline.model.recovery.RecoverySettings.OnPauseTimeout;
 import io.faultline.model.recovery.RecoverySettings.PauseSharing;
@@ -34,6 +35,7 @@ import java.util.Optional;
 /// @param stops whom recoveries keep from operating
 /// @param standbysSuffice whether a recovery is complete when others serve what the failed
 ///   partition owned, wherever that is
+/// @param agreement which steps of a recovery wait for a majority
 public record Rules(
         int maxConcurrent,
         int attempts,
@@ -48,7 +50,8 @@ public record Rules(
         Optional<Duration> patience,
         boolean recoversWhole,
         Stops stops,
-        boolean standbysSuffice) {
+        boolean standbysSuffice,
+        Agreement agreement) {
 
     /// The rules that a protocol sets.
     public static Rules of(Protocol protocol) {
@@ -72,7 +75,8 @@ public record Rules(
                         .strategy()
                         .failover()
                         .filter(failover -> !failover.awaitsReturn())
-                        .isPresent());
+                        .isPresent(),
+                protocol.recovery().agreement());
     }
 
     /// The same where clients have given up after some time.

@@ -73,6 +73,8 @@ import io.faultline.model.observation.DiskObserved.AnswersForgotten;
 import io.faultline.model.observation.ElectionObserved.EntryCommitted;
 import io.faultline.model.observation.ElectionObserved.LeaderElected;
 import io.faultline.model.observation.ElectionObserved.VoteGiven;
+import io.faultline.model.observation.MemberObserved.Brake;
+import io.faultline.model.observation.MemberObserved.RecoveryHeldBack;
 import io.faultline.model.observation.MigrationObserved.AbortCause;
 import io.faultline.model.observation.MigrationObserved.MigrationAborted;
 import io.faultline.model.observation.MigrationObserved.MigrationCommitted;
@@ -133,17 +135,20 @@ import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.ViewObserved.ViewInstalled;
 import io.faultline.model.recovery.RecoveryPhase;
+import io.faultline.model.recovery.RecoverySettings.Agreement;
 import io.faultline.model.recovery.RecoverySettings.InProgress;
 import io.faultline.model.recovery.RecoverySettings.OnPauseTimeout;
 import io.faultline.model.recovery.RecoverySettings.PauseSharing;
 import io.faultline.report.ThreeRegions;
 import io.faultline.report.TraceBuilder;
+import io.faultline.report.course.Authority;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.List;
@@ -770,6 +775,29 @@ class InvariantTest {
         assertThat(EPOCHS_MONOTONE.judge(twice, RULES).answer()).isEqualTo(Answer.VIOLATED);
     }
 
+    /// All disks are lost after term 2. The next leader of term 2 succeeds the first one, and not
+    /// the leader of term 1 in between.
+    @ParameterizedTest
+    @ValueSource(strings = {"n0", "n1", "n2"})
+    void aLeaderOfAnEarlierTermIsNotInChargeOnAnyNode(String node) {
+        var cleared =
+                new StatusChanged(
+                        P1,
+                        PartitionStatus.SUSPECTED,
+                        PartitionStatus.HEALTHY,
+                        StatusReason.SUCCESSION);
+        var trace =
+                new TraceBuilder()
+                        .by("n0", 0, new MandateTaken("n0", 2))
+                        .by("n0", 100, suspected(P1, StatusReason.HEARTBEAT_MISS))
+                        .by(node, 200, new MandateTaken(node, 1), cleared)
+                        .by("n1", 300, new MandateTaken("n1", 2), cleared)
+                        .build();
+        var read = Authority.inCharge(trace);
+        assertThat(LEGAL_STATUS_TRANSITIONS.check(read, RULES)).isEmpty();
+        assertThat(read.all(StatusChanged.class)).hasSize(2);
+    }
+
     @Test
     void aMemberThatLosesItsDiskMayVoteOnceMoreInATerm() {
         var trace =
@@ -1011,6 +1039,30 @@ class InvariantTest {
                         trusted(P2),
                         new Queued(P0, 1));
         assertThat(lost.invariant().check(lost.trace(), RULES)).hasSize(1);
+    }
+
+    @Test
+    void aDrainedRecoveryMayWaitForItsOwnCooldown() {
+        assertThat(afterDrain(RULES, new RecoveryHeldBack(P1, Brake.COOLDOWN))).isEmpty();
+        assertThat(afterDrain(RULES, new RecoveryHeldBack(P2, Brake.COOLDOWN))).hasSize(1);
+        // The other brakes apply only after the request for the lock.
+        assertThat(afterDrain(RULES, new RecoveryHeldBack(P1, Brake.CLUSTER))).hasSize(1);
+    }
+
+    @Test
+    void aDrainedRecoveryMayRequestTheLockLaterOnlyIfEachStepNeedsAMajority() {
+        assertThat(afterDrain(Changed.in(RULES, "agreement", Agreement.EACH_STEP))).isEmpty();
+        assertThat(afterDrain(Changed.in(RULES, "agreement", Agreement.MAJORITY))).hasSize(1);
+    }
+
+    private static List<Violation> afterDrain(Rules rules, Observation... atThatInstant) {
+        var trace =
+                new TraceBuilder()
+                        .at(10, new Queued(P1, 1), new Drained(1))
+                        .at(10, atThatInstant)
+                        .at(30, new LockReserved(P1))
+                        .build();
+        return QUEUE_CONSERVED.check(trace, rules);
     }
 
     @Test
