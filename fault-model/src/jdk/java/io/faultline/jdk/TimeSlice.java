@@ -12,6 +12,9 @@ public final class TimeSlice {
     /// How many loops may begin anew before the thread is interrupted.
     private static final int POINTS = 10_000;
 
+    /// The slice while a class is loaded. It is finite so that a loader that spins is preempted.
+    private static final int SUSPENDED = 100_000_000;
+
     /// How long that took.
     private static final long WORK = 20_000;
 
@@ -53,6 +56,20 @@ public final class TimeSlice {
         if (--left < 0) {
             end();
         }
+    }
+
+    /// Stops counting while a class is loaded.
+    ///
+    /// @return the rest of the slice, for [#resume]
+    public static int suspend() {
+        int rest = left;
+        left = SUSPENDED;
+        return rest;
+    }
+
+    /// Continues the slice where [#suspend] stopped it.
+    public static void resume(int rest) {
+        left = rest;
     }
 
     private static void end() {

@@ -148,8 +148,14 @@ public final class CallRedirector {
         private CodeTransform of(MethodModel method, boolean isProgram) {
             CodeTransform calls = this::replace;
             if (isProgram) {
-                return calls.andThen(CodeTransform.ofStateful(this::loops))
-                        .andThen(this::replaceOwnField);
+                var all =
+                        calls.andThen(CodeTransform.ofStateful(this::loops))
+                                .andThen(this::replaceOwnField);
+                if (!ClassLoadingHooks.appliesTo(method)) {
+                    return all;
+                }
+                isAny = true;
+                return all.andThen(CodeTransform.ofStateful(ClassLoadingHooks::new));
             }
             if (!InitialiserHooks.is(method)) {
                 return calls.andThen(this::replaceOwnField);
