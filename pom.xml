@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Faultline</name>
-  <description>Replays failures of partitioned distributed systems in virtual time</description>
+  <description>A deterministic simulator for testing distributed systems</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -38,6 +38,8 @@
     <format>check</format>
     <format.phase>verify</format.phase>
     <lint.phase>verify</lint.phase>
+    <!-- Tests with this JUnit tag run only in a validation part. -->
+    <excludedGroups>slow</excludedGroups>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -168,8 +170,10 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-options,-serial</arg>
             <arg>-Werror</arg>
-            <!-- javac is over before its second compiler has paid off, which takes a core of its own. -->
+            <!-- javac finishes before C2 or a concurrent collector pays off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms512m</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -214,9 +218,12 @@
         <defaultGoal>process-sources</defaultGoal>
       </build>
     </profile>
-    <!-- ./mvnw -Pvalidation verify compares with closed forms as precisely as each test says, which takes minutes. -->
+    <!-- ./mvnw -Pvalidation verify adds the slow tests, and raises seed counts and precision. .ci/validate runs it in parts. -->
     <profile>
       <id>validation</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
       <build>
         <plugins>
           <plugin>

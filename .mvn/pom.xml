@@ -12,7 +12,7 @@
   <!-- A module that no other one needs, so Maven checks while it compiles. -->
   <artifactId>faultline-sources</artifactId>
   <packaging>pom</packaging>
-  <name>Format and lint of all sources</name>
+  <name>Format and lint checks</name>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -37,7 +37,7 @@
         <executions>
           <execution>
             <!-- Maven names the execution that fails, so this is what it says then. -->
-            <id>Java sources as google-java-format writes them; ./mvnw -Pformat rewrites them</id>
+            <id>Check formatting (fix with ./mvnw -Pformat)</id>
             <phase>${format.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
@@ -46,6 +46,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-Xms768m</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
@@ -60,7 +61,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>Java files since the first release without what PMD finds; .mvn/lint.xml has the rules</id>
+            <id>Lint with PMD (rules in .mvn/lint.xml)</id>
             <phase>${lint.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
@@ -69,6 +70,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-Xms768m</argument>
                 <argument>--class-path</argument>
                 <classpath/>
                 <argument>.mvn/Lint.java</argument>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>faultline-model</artifactId>
-  <description>A partitioned distributed system made of actors, and everything that goes wrong with it</description>
+  <description>The model of a sharded distributed system, its faults, and the runtime for unmodified applications</description>
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId></dependency>
@@ -24,13 +24,14 @@
         <executions>
           <execution>
             <!-- As Maven prints it where it fails. -->
-            <id>What is added to the JDK in which programs run, and such a JDK for the tests</id>
+            <id>Compile the JDK patch and apply it for the tests</id>
             <phase>process-classes</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>--class-path</argument>
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>src/jdk/Compile.java</argument>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>faultline-reports</artifactId>
-  <description>From traces to numbers, verdicts and pictures</description>
+  <description>Metrics, verdicts and reports computed from traces</description>
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-model</artifactId></dependency>

@@ -49,7 +49,7 @@
           </execution>
           <execution>
             <!-- The start takes a fifth less time with them. -->
-            <id>Classes of libraries that the JVM can store</id>
+            <id>Prepare library classes for the AOT cache</id>
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
@@ -62,6 +62,16 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <!-- Scenarios resolve their libraries with mvn. If none is installed, the tests use the one that runs this build. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <PATH>${env.PATH}${path.separator}${maven.home}/bin</PATH>
+          </environmentVariables>
+        </configuration>
       </plugin>
       <!-- java -jar target/faultline.jar: the libraries lie beside it in target/lib. -->
       <plugin>
@@ -98,7 +108,7 @@
           </execution>
           <execution>
             <!-- For the programs of one test. As a dependency it would be on the class path of the programs of all tests. -->
-            <id>The Antithesis SDK, with the dependencies that it declares</id>
+            <id>Copy the Antithesis SDK for the tests</id>
             <phase>generate-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>faultline-kernel</artifactId>
-  <description>Virtual time: events, timers, random streams, traces; knows nothing of clusters</description>
+  <description>The discrete-event kernel: virtual time, timers, random streams and traces</description>
 
   <dependencies>
     <!-- Only so that the reactor builds the weaver first; nothing of it is needed at run time. -->

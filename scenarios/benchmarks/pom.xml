@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>system-benchmarks</artifactId>
-  <description>How large a system can be; built by the profile benchmarks only, never published</description>
+  <description>Measures how simulations scale with system size; built only with -Pbenchmarks, never published</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

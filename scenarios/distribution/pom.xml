@@ -13,7 +13,7 @@
   <packaging>pom</packaging>
   <!-- Maven prints this in the last lines of a build. -->
   <name>Packages, in scenarios/distribution/target</name>
-  <description>Replays failures of partitioned distributed systems in virtual time</description>
+  <description>A deterministic simulator for testing distributed systems</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -35,7 +35,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>Manual page, completion and licences</id>
+            <id>Generate the man page, shell completion and licences</id>
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
@@ -134,7 +134,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>Archive with a runtime</id>
+                <id>Build the archive with a Java runtime</id>
                 <phase>pre-integration-test</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>faultline-spark</artifactId>
-  <description>Campaigns on a cluster with Apache Spark; built by the profile spark only</description>
+  <description>Runs campaigns on an Apache Spark cluster; built only with -Pspark</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

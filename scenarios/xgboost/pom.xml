@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>faultline-xgboost</artifactId>
-  <description>Foresees failures by a model that was fitted to simulated runs; built by the profile xgboost only</description>
+  <description>Predicts failures with a model trained on simulated runs; built only with -Pxgboost</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

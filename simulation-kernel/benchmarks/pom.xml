@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>kernel-benchmarks</artifactId>
-  <description>How fast the kernel is, beside other simulators; built by the profile benchmarks only, never published</description>
+  <description>Compares the speed of the kernel with other simulators; built only with -Pbenchmarks, never published</description>
 
   <properties>
     <jmh.version>1.37</jmh.version>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>faultline-real-code</artifactId>
-  <description>Libraries from Maven Central in virtual time</description>
+  <description>Examples that run libraries from Maven Central in virtual time</description>
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><scope>provided</scope></dependency>

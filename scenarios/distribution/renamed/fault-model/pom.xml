@@ -11,7 +11,7 @@
 
   <artifactId>fault-model</artifactId>
   <packaging>pom</packaging>
-  <description>The former name of faultline-model; whatever depends on it gets that</description>
+  <description>The former name of faultline-model; redirects to that artifact</description>
 
   <distributionManagement>
     <relocation><artifactId>faultline-model</artifactId></relocation>

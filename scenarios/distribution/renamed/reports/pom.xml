@@ -11,7 +11,7 @@
 
   <artifactId>reports</artifactId>
   <packaging>pom</packaging>
-  <description>The former name of faultline-reports; whatever depends on it gets that</description>
+  <description>The former name of faultline-reports; redirects to that artifact</description>
 
   <distributionManagement>
     <relocation><artifactId>faultline-reports</artifactId></relocation>

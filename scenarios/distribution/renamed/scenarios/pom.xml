@@ -11,7 +11,7 @@
 
   <artifactId>scenarios</artifactId>
   <packaging>pom</packaging>
-  <description>The former name of faultline-scenarios; whatever depends on it gets that</description>
+  <description>The former name of faultline-scenarios; redirects to that artifact</description>
 
   <distributionManagement>
     <relocation><artifactId>faultline-scenarios</artifactId></relocation>

@@ -11,7 +11,7 @@
 
   <artifactId>simulation-kernel</artifactId>
   <packaging>pom</packaging>
-  <description>The former name of faultline-kernel; whatever depends on it gets that</description>
+  <description>The former name of faultline-kernel; redirects to that artifact</description>
 
   <distributionManagement>
     <relocation><artifactId>faultline-kernel</artifactId></relocation>

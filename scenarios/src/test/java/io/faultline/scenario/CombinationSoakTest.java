@@ -9,6 +9,7 @@ import io.faultline.report.Result;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.verdict.Answer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.stream.LongStream;
 /// Runs every [Combination] under pauses and swarm faults. The system property `soak.seeds` gives
 /// the seeds, such as `1..20000`; each seed is one run, and consecutive seeds take the combinations
 /// in turn.
+@Tag("soak")
 class CombinationSoakTest {
 
     private static final String SEEDS =

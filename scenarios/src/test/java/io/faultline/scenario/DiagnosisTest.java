@@ -16,6 +16,7 @@ import io.faultline.scenario.Mutation.Says;
 import io.faultline.scenario.Mutation.Skips;
 import io.faultline.scenario.Mutation.Swaps;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What runs are diagnosed with, and what their twins are not, in which one thing is otherwise.
+@Tag("mutants")
 class DiagnosisTest {
 
     private static final String CRASHES =
@@ -322,6 +324,7 @@ class DiagnosisTest {
         "recovery-livelock{parked}, worked/sc-10-livelock, worked/sc-05-put-off",
         "recovery-livelock{parked}, luciferase/two-at-once, luciferase/two-at-once-ungated"
     })
+    @Tag("slow")
     void soItIsWithTheCatalogue(String label, String trips, String twin) {
         assertThat(ofCatalogue(trips)).contains(label);
         assertThat(ofCatalogue(twin)).doesNotContain(label, label + "?");

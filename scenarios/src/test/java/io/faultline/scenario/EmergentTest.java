@@ -10,8 +10,8 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.StatusChanged;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 
 /// What emerges from the scenarios of that name is no accident of a seed: of many seeds nearly all
 /// show it, and none does with the knob turned that it depends on.
+@Tag("incidents")
 class EmergentTest {
 
     private static final int SEEDS = Boolean.getBoolean("validation") ? 20 : 5;
@@ -89,7 +90,7 @@ class EmergentTest {
     }
 
     /// A heartbeat that slips into the middle of a burst ends it now and then.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @Test
     void recoveriesGoRoundTheRingOnNineSeedsInTen() {
         assertThat(seedsOf("recovery-livelock", EmergentTest::isLivelock))

@@ -8,6 +8,7 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.format.Durations;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -261,6 +262,7 @@ class FailureLogTest {
     /// As that of the Los Alamos National Laboratory: nine years, thousands of nodes, times since
     /// 1970, and nodes that fail again before they are repaired.
     @Test
+    @Tag("inputs")
     void aLogOfNineYearsCanBeStoredAndReadAgain() throws IOException {
         int outages = Boolean.getBoolean("validation") ? 23_739 : 2_000;
         var random = new Random(7);

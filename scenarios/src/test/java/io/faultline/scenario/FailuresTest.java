@@ -10,6 +10,7 @@ import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// Each scenario of the pack `failures` goes wrong in the way that its row on the page says, and
 /// its twin, which differs by the settings in that row and by nothing else, holds: whatever the
 /// seed.
+@Tag("incidents")
 class FailuresTest {
 
     private static final String PACK = "failures/";
@@ -163,6 +165,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"half-lost", "clogged-coordinator", "rounded-majority"})
+    @Tag("slow")
     void whatIsLeftOfAFailureIsSmall(String name) {
         var big = parse(name, Map.of());
         var shrunk = Shrink.of(big, () -> false).orElseThrow();

@@ -10,8 +10,8 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -172,7 +172,8 @@ class GoalsTest {
                 .hasMessageContaining("'%s' needs %s".formatted(goal, why));
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("mutants")
     @ParameterizedTest
     @CsvSource({"rounds-complete", "throughput-restored", "all-healthy"})
     void shrinkingKeepsTheGoalAndWhatItIsAbout(String goal) {

@@ -8,8 +8,8 @@ import io.faultline.scenario.FailuresTest.Row;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 
 /// What the scenarios of the pack `failures` show is found by chance, too, without their faults
 /// having to be known beforehand; what is left of what is found is small; and its twin bears it.
-///
-/// With the system property `validation` all of them are looked for, else those that are quick to
-/// be found and shrunk.
 class HuntTest {
 
     /// Twelve partitions, and crashes, splits and delays at random.
@@ -51,14 +48,6 @@ class HuntTest {
                     "stalled-leader",
                     "forgotten-votes");
 
-    private static final Set<String> QUICK =
-            Set.of(
-                    "half-lost",
-                    "zone-outage",
-                    "split-brain-of-views",
-                    "starved-recovery",
-                    "slow-reconnection");
-
     /// What is left of these is that all messages are late by seconds. Nobody can tell that from
     /// silence, and what their twins do about heirs and watchers is no remedy. Of an upgrade two
     /// partitions are left, none of which can be missed, and of a lost rack all machines.
@@ -77,12 +66,11 @@ class HuntTest {
     private static final long SEEDS = 500;
 
     static Stream<Row> hunted() {
-        return FailuresTest.rows().stream()
-                .filter(row -> !row.name().equals(ABOUT_ITS_FAULT))
-                .filter(row -> Boolean.getBoolean("validation") || QUICK.contains(row.name()));
+        return FailuresTest.rows().stream().filter(row -> !row.name().equals(ABOUT_ITS_FAULT));
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("incidents")
     @ParameterizedTest
     @MethodSource("hunted")
     @Timeout(60)

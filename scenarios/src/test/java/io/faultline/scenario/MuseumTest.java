@@ -9,6 +9,7 @@ import io.faultline.scenario.museum.Exhibit;
 import io.faultline.scenario.museum.ExhibitPage;
 import io.faultline.scenario.museum.Museum;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /// The incidents of the museum go wrong as they are told, and their twins do not. All of them are
 /// tried with the system property `validation`, else three.
+@Tag("incidents")
 class MuseumTest {
 
     private static final Path PAGES = Path.of("../docs/incidents");
@@ -165,9 +167,7 @@ class MuseumTest {
     @ParameterizedTest
     @MethodSource("defects")
     void thePageOfADefectSaysWhatIsKnownOfIt(Map.Entry<String, Defect> entry) {
-        golden(
-                PAGES.resolve(entry.getKey() + ".md"),
-                new DefectPage(entry.getValue()).text());
+        golden(PAGES.resolve(entry.getKey() + ".md"), new DefectPage(entry.getValue()).text());
     }
 
     private static void golden(Path file, String text) {

@@ -10,6 +10,7 @@ import io.faultline.scenario.Mutation.Says;
 import io.faultline.scenario.Mutation.Skips;
 import io.faultline.scenario.Mutation.Swaps;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /// Who watches the watchmen: each invariant has a mutant of the model that it notices in a run
 /// which is otherwise in order.
+@Tag("mutants")
 class MutantTest {
 
     private static final String ONE_FAILS =

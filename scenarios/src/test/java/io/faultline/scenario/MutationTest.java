@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Random;
 
 /// Damages valid files at random, with a fixed seed. Whatever comes out, the parser accepts it or
 /// says what is wrong; it neither breaks nor hangs.
+@Tag("inputs")
 class MutationTest {
     private static final int MUTATIONS = Boolean.getBoolean("validation") ? 120_000 : 1_000;
 

@@ -6,8 +6,8 @@ import io.faultline.scenario.Mutation.Returns;
 import io.faultline.scenario.Mutation.Says;
 import io.faultline.scenario.Mutation.Skips;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Each metric of peers has a limit that the model keeps to, and a mutant of it does not.
-@EnabledIfSystemProperty(named = "validation", matches = "true")
+@Tag("slow")
+@Tag("mutants")
 class PeerMutantTest {
 
     private static final String TWO_OF_FIVE_ARE_CUT_OFF =

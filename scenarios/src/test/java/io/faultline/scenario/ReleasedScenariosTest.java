@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 ///
 /// Only a corrected wrong result may change an answer. `-Dgolden=write` writes those anew that are
 /// run.
+@Tag("compatibility")
 class ReleasedScenariosTest {
 
     private static final Path RELEASED = Path.of("src/test/resources/released");

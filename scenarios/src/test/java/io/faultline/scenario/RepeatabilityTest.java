@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -43,11 +44,14 @@ class RepeatabilityTest {
     /// Another JVM, which interprets everything, collects garbage otherwise, hashes objects
     /// otherwise and lives elsewhere.
     @Test
+    @Tag("compatibility")
     void anotherJvmDoesNotMatter() throws Exception {
         var expected = fingerprint(42);
         assertThat(
                         inAnotherJvm(
-                                "-Xint",
+                                Boolean.getBoolean("validation")
+                                        ? "-Xint"
+                                        : "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-XX:hashCode=2",
                                 "-Duser.language=tr",

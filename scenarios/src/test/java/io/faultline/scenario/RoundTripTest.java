@@ -7,8 +7,8 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.YamlReader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 /// Every scenario survives being written and parsed again. That is how it reaches a worker JVM and
 /// how results store it.
+@Tag("inputs")
 class RoundTripTest {
 
     private static final boolean VALIDATION = Boolean.getBoolean("validation");
@@ -169,7 +170,7 @@ class RoundTripTest {
     /// Any key or value of a scenario that uses every part of the format is replaced. What the
     /// parser then accepts must survive.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void textsSurviveWhereverTheyAreAccepted() throws IOException {
         var text = Files.readString(Path.of("src/test/resources/valid/everything.yaml"));
         var tree = YamlReader.read("", text, new Problems()).orElseThrow();

@@ -8,8 +8,8 @@ import io.faultline.report.Tab;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,8 +22,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// What a reader of a run's page sees and does, in a browser. That takes half a minute, so it is
-/// part of `./mvnw -Pvalidation verify`.
-@EnabledIfSystemProperty(named = "validation", matches = "true")
+/// run by `.ci/validate commands`.
+@Tag("slow")
+@Tag("commands")
 class RunPageTest {
 
     private static final int NARROW = 390;

@@ -14,6 +14,7 @@ import io.faultline.model.quorum.Bft067;
 import io.faultline.model.recovery.RecoverySettings.OnPauseTimeout;
 import io.faultline.model.script.OperatorHeal;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,6 +102,8 @@ class SketchTest {
 
     @ParameterizedTest
     @MethodSource("catalogue")
+    @Tag("slow")
+    @Tag("inputs")
     void everyScenarioOfTheCatalogueCanBeSketched(Source source) {
         var scenario = parsed(source.text());
         assertThat(Sketch.of(source).scenario()).isEqualTo(scenario);

@@ -7,6 +7,7 @@ import io.faultline.kernel.random.RandomStreams;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.stream.LongStream;
 
 /// Systems that get well in the time that they need. A partition is silent for a moment and its
 /// watchers say so; that it is alive is lost until the end of chaos, and then sent again.
+@Tag("incidents")
 class StabilisationTest {
 
     private static final int SEEDS = Boolean.getBoolean("validation") ? 120 : 60;

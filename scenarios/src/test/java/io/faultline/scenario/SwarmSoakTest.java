@@ -9,7 +9,7 @@ import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Task;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 /// Whatever a seed draws, of all kinds of faults: no run breaks down, no law is broken, every
 /// certificate is right, and a run that is made again is the same. With `-Pvalidation` that is
 /// asked of ten thousand runs.
-@EnabledIfSystemProperty(named = "validation", matches = "true")
+@Tag("slow")
+@Tag("swarm")
 class SwarmSoakTest {
 
-    private static final int RUNS =
-            Integer.getInteger("soak", Boolean.getBoolean("validation") ? 10_000 : 12);
+    private static final int RUNS = Integer.getInteger("soak", 10_000);
 
     private static final Set<String> LAWS =
             Invariant.all().stream()

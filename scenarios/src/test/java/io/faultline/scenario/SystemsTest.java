@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// With what real systems do about failures, the same incidents end as their documentation has it.
+@Tag("incidents")
 class SystemsTest {
 
     private static final boolean ALL = Boolean.getBoolean("validation");

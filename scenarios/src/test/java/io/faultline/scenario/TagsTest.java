@@ -19,7 +19,6 @@ import io.faultline.scenario.format.Names;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,7 +31,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What every metric has to keep to with every tag that it has, in runs in which much happens.
-@EnabledIfSystemProperty(named = "validation", matches = "true")
+@org.junit.jupiter.api.Tag("slow")
+@org.junit.jupiter.api.Tag("mutants")
 class TagsTest {
 
     private static final String HEAD =

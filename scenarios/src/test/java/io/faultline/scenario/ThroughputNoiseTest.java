@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.verdict.Answer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.stream.IntStream;
 
 /// Random arrivals make low seconds in any long run.
+@Tag("statistics")
 class ThroughputNoiseTest {
 
     private static final String SYSTEM =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.cli.Main;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,22 +68,18 @@ class TranscriptTest {
 
     @TempDir private static Path folder;
 
-    private static int exitCode;
-
-    /// One program for all pages, since a warm one is faster.
+    /// One JVM for all pages, since a warm one is faster.
     @BeforeAll
-    static void runAllPages() throws Exception {
-        var work = Files.createDirectory(folder.resolve("work"));
-        var pages =
-                Stream.concat(
-                                TRANSCRIPTS.stream()
-                                        .sorted()
-                                        .map(name -> SHOWN + ROOT.resolve(name).toAbsolutePath()),
-                                DocumentationTest.pages().stream()
-                                        .filter(TranscriptTest::hasPlainCommands)
-                                        .map(page -> page.toAbsolutePath().toString()))
-                        .toList();
-        assertThat(pages).hasSizeGreaterThan(5 + TRANSCRIPTS.size());
+    static void runTranscripts() throws Exception {
+        run(
+                TRANSCRIPTS.stream()
+                        .sorted()
+                        .map(name -> SHOWN + ROOT.resolve(name).toAbsolutePath())
+                        .toList());
+    }
+
+    private static void run(List<String> pages) throws Exception {
+        var work = Files.createDirectories(folder.resolve("work"));
         var command =
                 new ArrayList<>(
                         List.of(
@@ -101,15 +98,13 @@ class TranscriptTest {
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("log.txt").toFile())
                         .start();
-        assertThat(program.waitFor(4, TimeUnit.MINUTES)).isTrue();
-        exitCode = program.exitValue();
+        assertThat(program.waitFor(10, TimeUnit.MINUTES)).isTrue();
+        assertThat(program.exitValue()).as(Golden.read(folder.resolve("log.txt"))).isZero();
     }
 
-    private static boolean hasPlainCommands(Path page) {
-        return !TRANSCRIPTS.contains(ROOT.relativize(page).toString())
-                && !page.toString()
-                        .matches(".*(adapters|extensions|examples/applications).*") // their builds run them
-                && !plain(Golden.read(page)).isEmpty();
+    /// These pages need jars that are built after this module, or real systems.
+    private static boolean needsOtherJars(Path page) {
+        return page.toString().matches(".*(adapters|extensions|examples/applications).*");
     }
 
     @ParameterizedTest
@@ -125,8 +120,17 @@ class TranscriptTest {
 
     /// With two seeds, one in a cell, or few runs of an estimate, lest it take minutes.
     @Test
-    void theCommandsOfEveryOtherPageWorkOneAfterTheOther() {
-        assertThat(exitCode).as(Golden.read(folder.resolve("log.txt"))).isZero();
+    @Tag("slow")
+    @Tag("commands")
+    void theCommandsOfEveryOtherPageWorkOneAfterTheOther() throws Exception {
+        var pages =
+                DocumentationTest.pages().stream()
+                        .filter(page ->
+                                !needsOtherJars(page) && !plain(Golden.read(page)).isEmpty())
+                        .map(page -> page.toAbsolutePath().toString())
+                        .toList();
+        assertThat(pages).hasSizeGreaterThan(5);
+        run(pages);
     }
 
     private static List<String> plain(String page) {
@@ -167,11 +171,17 @@ class TranscriptTest {
                 System.out.println(name);
                 clear(Path.of(""));
                 var file = Path.of(name.replaceFirst("^" + SHOWN, ""));
+                var page = Golden.read(file);
+                // The plain commands of a page may need the files of its transcript.
+                var transcript =
+                        TRANSCRIPTS.stream().anyMatch(it -> file.endsWith("../" + it))
+                                ? Transcript.of(page)
+                                : page;
                 if (name.startsWith(SHOWN)) {
-                    Golden.write(
-                            ROOT.resolve(file.getFileName()), Transcript.of(Golden.read(file)));
+                    Golden.write(ROOT.resolve(file.getFileName()), transcript);
+                } else {
+                    PlainCommands.run(page);
                 }
-                PlainCommands.run(Golden.read(file));
             }
         }
 

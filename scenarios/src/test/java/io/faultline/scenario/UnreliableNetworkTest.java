@@ -12,8 +12,8 @@ import io.faultline.model.observation.Observed.RoundCompleted;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.invariant.Rules;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 
 /// Whatever the network does to messages of whatever kind, no law is broken: messages that come
 /// twice, late, in another order or not at all, while partitions fail and are recovered.
+@Tag("incidents")
 class UnreliableNetworkTest {
 
     private static final int SYSTEMS = Boolean.getBoolean("validation") ? 60 : 8;
@@ -45,7 +46,7 @@ class UnreliableNetworkTest {
     }
 
     /// Or else that would prove little.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @Test
     void muchGoesOnMeanwhile() {
         var traces = systems().limit(10).mapToObj(UnreliableNetworkTest::trace).toList();

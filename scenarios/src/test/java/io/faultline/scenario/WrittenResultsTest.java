@@ -1,12 +1,12 @@
 package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.faultline.report.Report;
 import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,21 +30,21 @@ import java.util.zip.GZIPInputStream;
 /// of the releases. `written.txt` has a line for each of them, with the beginning of a hash for
 /// each of [#columns].
 ///
-/// That takes a minute, so it is done with the system property `validation`. `-Dwritten=20` looks
-/// at every twentieth scenario. `-Dgolden=write` writes those anew that are run: after a
-/// correction, or a change of what pages say.
+/// The default build checks every twentieth scenario, validation all of them, and `-Dwritten=N`
+/// every Nth. After a correction or a change of wording, `-Dgolden=write` rewrites the hashes.
+@Tag("compatibility")
 class WrittenResultsTest {
 
     private static final Path WRITTEN = Path.of("src/test/resources/written.txt");
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final int EVERY =
-            Integer.getInteger("written", Boolean.getBoolean("validation") ? 1 : 0);
+            Integer.getInteger(
+                    "written", Boolean.getBoolean("validation") || Golden.isWriting() ? 1 : 20);
 
     @TempDir private Path folder;
 
     @Test
     void runsWriteWhatTheyWrote() throws IOException {
-        assumeThat(EVERY).isPositive();
         var sources = new ArrayList<>(sources().entrySet());
         var some = sources.stream().filter(it -> sources.indexOf(it) % EVERY == 0).toList();
         var now = new TreeMap<String, String>();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.ProgramObserved.Printed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,7 +13,6 @@ import java.util.stream.LongStream;
 
 /// The example of the manual: three ZooKeeper servers as they are, whose leader crashes again and
 /// again.
-@EnabledIfSystemProperty(named = "validation", matches = "true") // Maven has to find them.
 class ZooKeeperTest {
 
     private final Scenario example = example();
@@ -25,8 +24,9 @@ class ZooKeeperTest {
     }
 
     @Test
+    @Tag("systems")
     void whateverTheSeedClientsGoOnAndNoEntryIsMadeTwice() {
-        LongStream.rangeClosed(1, 4)
+        LongStream.rangeClosed(1, Boolean.getBoolean("validation") ? 4 : 1)
                 .mapToObj(seed -> Run.of(example.withSeed(seed), "", ""))
                 .forEach(run -> {
                     assertThat(run.held()).as(run::summary).isTrue();
@@ -38,6 +38,8 @@ class ZooKeeperTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("systems")
     void theSameSeedGivesTheSameRun() {
         assertThat(Run.of(example, "", "").remains().eventHash())
                 .isEqualTo(Run.of(example, "", "").remains().eventHash());

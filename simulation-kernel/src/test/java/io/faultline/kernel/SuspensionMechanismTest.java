@@ -109,7 +109,9 @@ class SuspensionMechanismTest {
 
     @Test
     void bothGiveTheSameTraceAndTheSameEvents() {
-        assumeTrue(SuspensionMechanism.CONTINUATIONS.isAvailable());
+        assumeTrue(
+                SuspensionMechanism.CONTINUATIONS.isAvailable(),
+                "continuations need --add-exports java.base/jdk.internal.vm=ALL-UNNAMED");
         var continuations = run(SuspensionMechanism.CONTINUATIONS);
         var threads = run(SuspensionMechanism.THREADS);
         assertThat(threads.trace().entries()).isEqualTo(continuations.trace().entries());

@@ -11,6 +11,7 @@ import io.faultline.scenario.Sketch;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.cli.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ import java.util.stream.LongStream;
 /// Three libraries from Maven Central, as they are, do under faults what their own pages say.
 class RealCodeTest {
 
-    private static final boolean THOROUGH = Boolean.getBoolean("validation");
+    private static final int SEEDS = Integer.getInteger("seeds", 100);
 
     @TempDir private Path folder;
 
@@ -100,6 +101,8 @@ class RealCodeTest {
                 "during: 5s..35s, isolation: { nodes: [n2], direction: out } | 4",
                 "during: 5s..10s, pause: { nodes: [n2] } | 0"
             })
+    @Tag("slow")
+    @Tag("libraries")
     void membersOfAClusterFindOutWhoIsGone(String fault, int removals) {
         var run =
                 sketch("swim")
@@ -114,12 +117,11 @@ class RealCodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "grpc", "swim"})
+    @Tag("slow")
+    @Tag("libraries")
     void theSameSeedGivesTheSameRun(String name) {
-        var sketch =
-                THOROUGH
-                        ? Sketch.of(Source.of(Path.of(name + ".yaml")))
-                        : sketch(name).with("expect", "{}").with("phases", "{ chaos: 10s }");
-        LongStream.rangeClosed(1, THOROUGH ? 1000 : 1)
+        var sketch = Sketch.of(Source.of(Path.of(name + ".yaml")));
+        LongStream.rangeClosed(1, SEEDS)
                 .forEach(seed ->
                         assertThat(sketch.run(seed).result().fingerprint())
                                 .as(name + " with seed " + seed)
@@ -132,8 +134,7 @@ class RealCodeTest {
         assertThat(LongStream.of(10, 18, 28).anyMatch(seed -> !forgetful.run(seed).held()))
                 .isTrue();
         var careful = forgetful.with("params.disk", "true");
-        LongStream.rangeClosed(1, THOROUGH ? 1000 : 1)
-                .forEach(seed -> careful.run(seed).mustHold());
+        LongStream.rangeClosed(1, SEEDS).forEach(seed -> careful.run(seed).mustHold());
     }
 
     @Test

@@ -22,8 +22,8 @@ import io.faultline.model.fault.Selector;
 import io.faultline.model.network.Verdict.Delay;
 import io.faultline.model.observation.Observed.StatusChanged;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -91,7 +91,8 @@ class GossipTest {
     /// Everybody who knows tells one other in each round, as in the Markov chain of Pittel, _On
     /// spreading a rumor_, 1987; with push-pull everybody who does not know asks one, too. The
     /// numbers are those of simulated chains. Negative control: the other way of telling.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("precision")
     @ParameterizedTest
     @CsvSource({"PUSH, 64, 11.15812", "PUSH_PULL, 100, 6.527"})
     void aHeartbeatReachesEverybodyInAsManyRoundsAsTheChainSays(
@@ -104,7 +105,8 @@ class GossipTest {
     /// The number of rounds grows with log₃ n: Karp, Schindelhauer, Shenker & Vöcking, _Randomized
     /// rumor spreading_, 2000.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("precision")
     void withPushPullAThousandHearOfItInNineRounds() {
         agrees(rounds(1000, GossipStyle.PUSH_PULL, 400), 9.153, 0.01);
         assertThat(rounds(1100, GossipStyle.PUSH, 10).judge(9.153, 1)).isEqualTo(Verdict.DISAGREES);

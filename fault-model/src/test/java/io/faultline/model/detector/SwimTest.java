@@ -26,8 +26,8 @@ import io.faultline.model.fault.Selector;
 import io.faultline.model.network.SwimMessage;
 import io.faultline.model.network.Verdict.Delay;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 
 /// How soon members that watch each other find a crash, how often they are mistaken, what they
 /// send, and how what they know spreads, against closed forms and published figures.
+@Tag("precision")
 class SwimTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -140,7 +141,7 @@ class SwimTest {
 
     /// A question fails if it or its answer is lost, and so is one of the four messages by way of
     /// each helper. Negative control: a helper more.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "0.05, 1, 1.8086e-2, 2.31171",
@@ -173,7 +174,7 @@ class SwimTest {
     /// 1.4 %.
     @ParameterizedTest
     @CsvSource({"0.05, 3, 6.2229e-4", "0.01, 1, 7.841e-4"})
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void rareMistakesAreAsRareAsTheClosedFormSays(double loss, int helpers, double mistakes) {
         areAsMany(loss, helpers, mistakes, 8000, 0.05);
     }
@@ -181,7 +182,7 @@ class SwimTest {
     /// Where a fifth of all messages are lost, mistakes are a hundred times as many, and a bias of
     /// one percent would be noticed.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void noMistakesAreMissingWhereManyMessagesAreLost() {
         areAsMany(0.2, 3, 0.36 * Math.pow(1 - 0.4096, 3), 2000, 0.01);
     }
@@ -286,6 +287,7 @@ class SwimTest {
     /// chain, exactly. Negative control: two others in each round.
     @ParameterizedTest
     @CsvSource({"64, 11.15812", "100, 12.30452", "128, 12.93104"})
+    @Tag("slow")
     void aWordReachesEverybodyInAsManyRoundsAsTheChainSays(int members, double expected) {
         int count = PRECISE ? 4000 : 150;
         agrees(rounds(members, 1, count), expected, PRECISE ? 0.007 : 0.03);
@@ -300,7 +302,7 @@ class SwimTest {
     /// How many never hear of it, and how often each is told: table 2 of Demers et al., _Epidemic
     /// algorithms for replicated database maintenance_, 1987, where a member loses interest with
     /// the chance 1/k each time. Negative control: the next k.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"2, .20, 1.6", "3, .060, 2.8", "4, .021, 3.9"})
     void withACoinTheWordDiesOutBeforeAllHaveHeardIt(int k, double residue, double traffic) {
@@ -331,6 +333,7 @@ class SwimTest {
     /// in large-scale systems_, 2003. Here eight of 1000, or six of 200. Negative control: half as
     /// many.
     @Test
+    @Tag("slow")
     void toldOnceToEnoughOthersAWordReachesEverybodyAsOftenAsTheGraphIsConnected() {
         int members = PRECISE ? 1000 : 200;
         int fanOut = PRECISE ? 8 : 6;
@@ -416,6 +419,7 @@ class SwimTest {
     /// Table II of Dadgar, Phillips & Currey, _Lifeguard_, 2017, has 339002 mistakes without it and
     /// 5193 with it, at 10 % more messages; absolute numbers depend on the script of anomalies.
     @Test
+    @Tag("slow")
     void whoDoubtsItselfAccusesFarFewerOthers() {
         var both =
                 Stream.of(guarded(1, 1, false), guarded(8, 6, true))
@@ -431,7 +435,7 @@ class SwimTest {
 
     /// The same table: 318935, 229574 and 10174 mistakes with one of the three extensions each.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void eachExtensionHelpsAsMuchMoreAsWasMeasured() {
         assertThat(EXTENSIONS.stream().map(swim -> anomalies(swim).mistakes()))
                 .isSortedAccordingTo(Comparator.reverseOrder());
@@ -443,7 +447,7 @@ class SwimTest {
     /// Slow members stand still here. If they went on asking while their messages wait, as above,
     /// those that know of their ill health would ask less, and there would be a sixth fewer.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void extensionsCostAsManyMessagesAsWereMeasured() {
         double plain = messages(EXTENSIONS.getFirst());
         assertThat(EXTENSIONS.stream().skip(1).map(swim -> messages(swim) / plain))

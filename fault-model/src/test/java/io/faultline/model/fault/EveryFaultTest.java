@@ -23,6 +23,7 @@ import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.model.script.Confirm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 
 /// What every kind of fault promises, in a system in which all goes on at once. A new kind needs an
 /// example here, which takes effect within twenty seconds.
+@Tag("precision")
 class EveryFaultTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

@@ -24,6 +24,7 @@ import io.faultline.model.observation.ElectionObserved.VoteAsked;
 import io.faultline.model.observation.ElectionObserved.VoteGiven;
 import io.faultline.model.observation.Observed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Members elect a leader, and another one when they hear from it no more.
+@Tag("precision")
 class ElectionTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

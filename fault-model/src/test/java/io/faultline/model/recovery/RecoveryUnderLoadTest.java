@@ -21,6 +21,7 @@ import io.faultline.model.workload.OnReject;
 import io.faultline.model.workload.Retry;
 import io.faultline.model.workload.Skip;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -117,6 +118,8 @@ class RecoveryUnderLoadTest {
     /// Who asks again every 50 ms is refused as often as 50 ms fit into the rest of the pause, and
     /// once more, and waits for the end of the pause and 25 ms longer on average.
     @Test
+    @Tag("slow")
+    @Tag("precision")
     void clientsThatComeBackAreRefusedThreeTimesAsOftenAndServedInTheEnd() {
         var runs = runs(20, new Retry(Duration.ofMillis(50)));
         assertThat(mean(runs, Measured::waited)).isCloseTo(WAIT, withPercentage(5));

@@ -8,8 +8,8 @@ import io.faultline.kernel.junit.Verdict;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.kernel.random.RandomStreams;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 /// Where replicas are, and what is lost with them if nodes are lost together. The figures are those
 /// of Cidon et al., "Copysets: Reducing the Frequency of Data Loss in Cloud Storage" (USENIX ATC
 /// 2013): of 5000 nodes, 50 are lost.
+@Tag("precision")
 class SitesTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -137,7 +138,7 @@ class SitesTest {
     /// Ten million random sets are lost with a chance of 99.99 %, and a thousandth of them as
     /// seldom as the same formula says.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void thePublishedChancesAreFound() {
         var sets = sites(5000, 1).place(1666, Placement.COPYSETS, chance("placement"));
         assertThat(

@@ -6,6 +6,7 @@ import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -38,6 +39,7 @@ class SameSeedTest {
 
     /// A hundred times with `-Dvalidation=true`.
     @Test
+    @Tag("programs")
     void againAndAgainInOneJvm() {
         int times = Boolean.getBoolean("validation") ? 100 : 5;
         assertThat(IntStream.range(0, times).mapToObj(_ -> fingerprint(7)).distinct()).hasSize(1);

@@ -7,6 +7,7 @@ import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.Printed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Sockets do in virtual time what they do on Linux: the same program says the same.
+@Tag("programs")
 class SocketProgramTest {
 
     private static final Path PLAIN =

@@ -22,8 +22,8 @@ import io.faultline.model.observation.MigrationObserved.MigrationSettled;
 import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.script.Migrate;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 /// If n promises take exponential times with mean m, and the coordinator crashes at the rate λ, the
 /// crash comes before the last promise with the chance 1 - Π i / (i + λm) over i from 1 to n, since
 /// the last of n exponential times is the sum of n others with means m / i.
+@Tag("precision")
 class AtomicCommitTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -124,13 +125,10 @@ class AtomicCommitTest {
     }
 
     /// Negative control: as if promises were waited for one after another.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0.01, 0.05, 200000", "0.5, 0.1, 1000"})
     void aCrashBlocksAsOftenAsTheClosedFormSays(double rate, double precision, int runs) {
-        if (rate < 0.1 && !PRECISE) {
-            return;
-        }
         var blocked = Replications.run(runs, 30, seed -> isBlocked(rate, seed));
         var proportion = new Proportion(blocked.stream().filter(it -> it).count(), runs);
         assertThat(proportion.judge(blocked(rate), precision))

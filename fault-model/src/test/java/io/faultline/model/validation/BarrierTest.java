@@ -17,6 +17,7 @@ import io.faultline.model.observation.Observed.RoundBroken;
 import io.faultline.model.observation.Observed.RoundCompleted;
 import io.faultline.model.observation.Observed.StatusChanged;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ import java.util.stream.IntStream;
 ///
 /// With a time-out that begins with the first arrival, that comes after 1 / n on average, and the
 /// others then are n - 1 who begin anew.
+@Tag("precision")
 class BarrierTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -146,6 +148,7 @@ class BarrierTest {
     /// that is 5 % longer.
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void twoMissesInARowAreAFailure(SuspicionPolicy policy) {
         double timeout = PRECISE ? 5 : 2;
         var rounds = untilFailed(policy, timeout, 2, PRECISE ? 600 : 1200);

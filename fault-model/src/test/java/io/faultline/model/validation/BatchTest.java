@@ -28,8 +28,8 @@ import io.faultline.model.recovery.Phased;
 import io.faultline.model.recovery.RecoverySettings.Contention;
 import io.faultline.model.recovery.RecoverySettings.OnLockTimeout;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 
 /// All partitions fail at once: how long it takes to recover them, and how many never recover,
 /// against closed forms.
+@Tag("precision")
 class BatchTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -77,7 +78,7 @@ class BatchTest {
     }
 
     /// Recoveries that are 5 % longer in the closed form must be noticed, and a permit more.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"12, 2, 32.5, 700", "12, 3, 24.166667, 700", "4, 2, 12.5, 1400"})
     void exponentialRecoveriesTakeTogetherWhatTheClosedFormSays(
@@ -227,7 +228,7 @@ class BatchTest {
 
     /// Everybody collides at first, then draws a slot; the round succeeds if the first who comes
     /// back comes alone. A third fewer slots must be noticed, and twice as many.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"2, 8, 0.875", "3, 8, 0.820313", "5, 10, 0.766650", "10, 16, 0.716690"})
     void slotsResolveACollisionAsOftenAsTheClosedFormSays(

@@ -9,6 +9,7 @@ import io.faultline.kernel.junit.Replications;
 import io.faultline.kernel.junit.Verdict;
 import io.faultline.kernel.random.Poisson;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /// Cascades of failures, each the cause of the next, against what is known of their sizes.
+@Tag("precision")
 class CascadeTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

@@ -13,8 +13,8 @@ import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.CheckpointObserved.CheckpointWritten;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 /// How much longer work takes because of crashes and checkpoints, against the closed form of Daly
 /// (2006): `M e^(R/M) (e^((τ + δ)/M) − 1) / τ`, for a checkpoint that takes δ after each τ of work,
 /// a restart that takes R, and crashes that are M apart on average. All of these are in seconds.
+@Tag("precision")
 class CheckpointIntervalTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -107,7 +108,7 @@ class CheckpointIntervalTest {
     }
 
     /// Of these intervals, Daly's is the best; and it is not if writing takes four times as long.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @Test
     void aSweepFindsTheComputedInterval() {
         assertThat(best(new Costs(5, 10, 360))).isEqualTo(57);

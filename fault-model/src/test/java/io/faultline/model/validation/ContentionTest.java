@@ -10,6 +10,7 @@ import io.faultline.model.Full;
 import io.faultline.model.Jitter;
 import io.faultline.model.None;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +20,7 @@ import java.util.List;
 /// Clients that all want to write the same row at once, after M. Brooker, _Exponential backoff and
 /// jitter_, AWS Architecture Blog, 2015, and its simulator. Waits that grow help little if all wait
 /// equally long; with jitter it takes less than half as many calls.
+@Tag("precision")
 class ContentionTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

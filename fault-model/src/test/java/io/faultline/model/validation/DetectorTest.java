@@ -25,8 +25,8 @@ import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.Observed.StatusChanged;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 
 /// How often a detector is mistaken, for how long, and how late it notices a crash, against closed
 /// forms. Heartbeats come once a second.
+@Tag("precision")
 class DetectorTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -137,7 +138,7 @@ class DetectorTest {
     }
 
     /// Negative control: heartbeats that may come somewhat later.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @FieldSource("CASES")
     void aDetectorThatKnowsWhenHeartbeatsWereDueIsAsGoodAsTheClosedFormSays(Case c) {
@@ -159,7 +160,7 @@ class DetectorTest {
     void missesInARowAreAsRareAsTheClosedFormSays(double loss, int misses, double published) {
         assertThat(1 / (Math.pow(loss, misses) * (1 - loss)))
                 .isCloseTo(published, within(published * 1e-4));
-        assumeTrue(PRECISE || published < 1000);
+        assumeTrue(PRECISE || published < 1000, "rare mistakes need `.ci/validate precision`");
         long seconds = 50 + (long) (6 * published);
         var latency = new Constant(10e6);
         var runs = runs(missing(misses), loss, latency, seconds);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.junit.Replications;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import java.util.function.LongToDoubleFunction;
 /// longest downtime of 513 ms for 150 to 200 ms, a mean of 35 ms and a longest of 152 ms for 12 to
 /// 24 ms, and more than 10 s each time if all wait for 150 ms. The other lines were only drawn; for
 /// these, bounds lie around what an independent simulation gave.
+@Tag("precision")
 class ElectionTimeTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

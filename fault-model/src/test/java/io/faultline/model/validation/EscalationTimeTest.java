@@ -9,12 +9,14 @@ import io.faultline.kernel.random.Exponential;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.quorum.StrictMajority;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// How long it takes until a partition is left to an operator, after which no quorum comes back by
 /// itself: partitions live for a second, and a recovery takes 225 ms, both on average. The times
 /// are those of an independent program that knows the same rules.
+@Tag("precision")
 class EscalationTimeTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -37,7 +39,9 @@ class EscalationTimeTest {
         "1000, 2, 3.851",
     })
     void itTakesAsLongAsExpected(int partitions, int permits, double seconds) {
-        assumeTrue(PRECISE || seconds < LONG && partitions <= 100, "these take long");
+        assumeTrue(
+                PRECISE || seconds < LONG && partitions <= 100,
+                "long cases run in `.ci/validate precision`");
         assertThat(
                         untilLeftToAnOperator(
                                         partitions,

@@ -21,6 +21,7 @@ import io.faultline.model.observation.ElectionObserved.LeaderElected;
 import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.script.ChangeView;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// Rings, cuts and leaders of views, against closed forms.
+@Tag("precision")
 class MembershipTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -60,6 +62,7 @@ class MembershipTest {
 
     @ParameterizedTest
     @CsvSource({"100, 10, 2, 0.0088077", "100, 20, 3, 0.034516", "50, 10, 3, 0.035739"})
+    @Tag("slow")
     void aMemberIsWatchedByTooManyLiarsAsOftenAsTheClosedFormSays(
             int members, int liars, int tolerance, double expected) {
         assertThat(badlyWatched(members, liars, tolerance)).isCloseTo(expected, within(1e-6));
@@ -179,6 +182,7 @@ class MembershipTest {
     /// With a fixed order, a member leads if it comes before all that are left when it is their
     /// turn: as many as there are records in a random order.
     @Test
+    @Tag("slow")
     void inAFixedOrderAsManyMembersLeadAsThereAreRecords() {
         assertThat(harmonic(10)).isCloseTo(2.92897, within(1e-5));
         int runs = PRECISE ? 12_000 : 500;
@@ -215,6 +219,7 @@ class MembershipTest {
     /// In a random order, the number of the i-th lowest goes on for n / i members on average.
     @ParameterizedTest
     @CsvSource({"8, 21.7429", "16, 54.0917", "32, 129.872"})
+    @Tag("slow")
     void anElectionOnARingTakesAsManyMessagesAsTheClosedFormSays(int members, double published) {
         double expected = members * harmonic(members);
         assertThat(expected).isCloseTo(published, within(1e-3));

@@ -13,7 +13,7 @@ import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.QuorumRestored;
 import io.faultline.model.quorum.Fixed;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 /// Until the quorum is first lost every recovery is admitted, so the rules for what happens without
 /// one do not matter. These times are nearly exponential, so many runs are needed: 10000 to know
 /// the mean to 3 %, and by default as many as tell it to 15 %.
+@Tag("precision")
 class QuorumLossTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -86,6 +87,7 @@ class QuorumLossTest {
     /// be noticed.
     @ParameterizedTest
     @FieldSource("TRIED")
+    @Tag("slow")
     void theQuorumLastsAsLongAsTheClosedFormSays(Case c) {
         var lasted = lasted(c, c.crew(), REPLICATIONS);
         assertThat(lasted.judge(c.published(), PRECISION))
@@ -99,6 +101,7 @@ class QuorumLossTest {
     /// by how much longer the quorum lasts then.
     @ParameterizedTest
     @FieldSource("CASES_WHERE_A_PERMIT_MORE_MATTERS")
+    @Tag("slow")
     void onePermitMoreIsNoticed(Case c) {
         var crew = c.crew().withPermits(c.crew().permits() + 1);
         double longer = crew.firstPassage(c.needed()) / c.published();
@@ -117,7 +120,7 @@ class QuorumLossTest {
     /// The chain ends where the quorum is lost. In the system recoveries in progress go on, may
     /// bring the quorum back and start those that were put off, so it takes longer until nothing is
     /// left that could.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 8})
     void recoveriesInProgressPutOffTheEnd(int permits) {

@@ -18,6 +18,7 @@ import io.faultline.model.replication.Consistency;
 import io.faultline.model.script.ReadKey;
 import io.faultline.model.script.WriteKey;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// How often a read finds enough replicas, and how old what it finds is, against closed forms.
+@Tag("precision")
 class QuorumReadsTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

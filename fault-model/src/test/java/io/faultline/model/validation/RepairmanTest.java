@@ -17,8 +17,8 @@ import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.quorum.Ungated;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -32,6 +32,7 @@ import java.util.function.ToDoubleFunction;
 ///
 /// Twelve partitions live 100 s each on average, and recoveries take 5 s. Waits within one run
 /// depend on each other, so chances too are judged as averages over replications.
+@Tag("precision")
 class RepairmanTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -71,7 +72,7 @@ class RepairmanTest {
     ///
     /// @param hours of one replication
     /// @param preciseHours the same where it is to be precise
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "  1, 2.2,   9, 0.05, 0.09, 0.05, 0.04",

@@ -22,6 +22,7 @@ import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.model.observation.RequestObserved.RequestShed;
 import io.faultline.model.workload.ClientSettings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -39,6 +40,7 @@ import java.util.Optional;
 /// With `a` erlangs of requests, all attempts together are a A erlangs, A = (1 - B^(R+1)) / (1 - B)
 /// being how often a client asks on average, and a share of B(a A, c) finds all workers busy by
 /// Erlang's loss formula: a fixed point. B^(R+1) of all requests are lost.
+@Tag("precision")
 class RetriesTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

@@ -16,6 +16,7 @@ import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.model.workload.ClientSettings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import java.util.Optional;
 /// If there are fewer, λ, the storm is over when the backlog is, but for what is done in one
 /// time-out τ. After an outage T the backlog is λ Σ (T - j τ), for j from 0 to the retries R, so
 /// that takes (backlog - μ τ) / (μ - (1 + R) λ), as if requests were a fluid.
+@Tag("precision")
 class RetryStormTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");

@@ -15,8 +15,8 @@ import io.faultline.model.leadership.Elections;
 import io.faultline.model.leadership.Leadership;
 import io.faultline.model.observation.ElectionObserved.LeaderElected;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 ///
 /// If every member is on either side of a split network by chance, none of the sides is a majority
 /// with the chance C(n, n / 2) / 2^n, where n is even.
+@Tag("precision")
 class SplitVoteTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -88,7 +89,7 @@ class SplitVoteTest {
 
     /// One election in 1700, so that it takes many to tell; twice the latency must be noticed.
     @Test
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     void aLatencyOfAHundredthOfTheSpanSplitsAsFewAsTheClosedFormSays() {
         int runs = 300_000;
         var voters = new Voters(Voters.between(1, 1), Voters.between(150, 250), 0, 0);

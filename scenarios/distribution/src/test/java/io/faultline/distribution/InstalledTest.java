@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.cli.Main;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -52,10 +52,8 @@ class InstalledTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "validation",
-            matches = "true",
-            disabledReason = "takes half a minute")
+    @Tag("slow")
+    @Tag("commands")
     void itStoresOnceWhatMakesLaterRunsFasterAndMayBeMovedThen() throws Exception {
         var stored = folder.resolve("cache/faultline/faultline.aot");
         environment.remove("CI");
@@ -73,6 +71,8 @@ class InstalledTest {
 
     /// Tests that run as root have another user run it; root may write everywhere.
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void anotherUserRunsItInAFolderThatMayNotBeWritten() throws Exception {
         var before = files();
         var locked = Files.createDirectory(folder.resolve("locked"));

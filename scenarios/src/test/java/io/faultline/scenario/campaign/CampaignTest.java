@@ -7,8 +7,8 @@ import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -98,7 +98,8 @@ class CampaignTest {
         assertThat(four.left).isEqualTo(planner.left);
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("commands")
     @Test
     void aPlannerThatWasInterruptedInAnyRoundGoesOnToTheSame() throws IOException {
         var whole = new Halving();

@@ -11,6 +11,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class RunLogTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("inputs")
     void aSearchThatWasCutOffAtAnyByteOfItsLastTwoLinesGoesOnToTheSameSummary() throws IOException {
         var whole = folder.resolve("whole.ndjson");
         var expected = search(whole, "1..6");

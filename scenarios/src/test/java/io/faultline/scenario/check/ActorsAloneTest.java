@@ -13,8 +13,8 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.shrink.Shrink;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -99,7 +99,8 @@ class ActorsAloneTest {
                 .hasMessageContaining("nodes says how many there are");
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("mutants")
     @Test
     void shrinkingLeavesWhatItIsToldTo() {
         var broken =

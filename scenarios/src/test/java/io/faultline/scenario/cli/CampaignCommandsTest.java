@@ -8,6 +8,7 @@ import io.faultline.report.invariant.Rules;
 import io.faultline.report.invariant.Violation;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -515,6 +516,8 @@ class CampaignCommandsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void aSwarmThatIsSearchedInPartsIsTheSameAsInOneGo() throws IOException {
         Cli.run("search", file, "--swarm", "--seeds", "1..60", "--out", out("whole"));
         Cli.run("search", file, "--swarm", "--seeds", "1..25", "--jobs", "1", "--out", out("part"));

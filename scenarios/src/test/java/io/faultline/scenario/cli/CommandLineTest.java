@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -264,6 +265,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("inputs")
     void theCatalogueIsListedShownAndChecked() {
         var list = Cli.run("scenario", "list").out();
         assertThat(list).contains("three-regions").contains("worked/sc-01-confirming");

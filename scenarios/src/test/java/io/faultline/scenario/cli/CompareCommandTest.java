@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.campaign.Fields;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,8 @@ class CompareCommandTest {
     /// figure or of all: of 20, that is more than 4 with a chance of 0.3 %.
     @ParameterizedTest
     @ValueSource(strings = {"--fail-if=new.signatures>99", "--figure=false.suspicions"})
+    @Tag("slow")
+    @Tag("statistics")
     void theSameSystemWithOtherSeedsSeldomDiffers(String option) throws IOException {
         var lines = Files.readAllLines(folder.resolve("base/runs.ndjson"));
         var outcomes =

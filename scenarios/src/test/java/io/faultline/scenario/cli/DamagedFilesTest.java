@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.Damage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 
 /// Hands damaged files to the command line, with a fixed seed. Whatever comes out, it runs them or
 /// says what is wrong, with an exit code that is documented.
+@Tag("inputs")
 class DamagedFilesTest {
 
     private static final int FILES = Boolean.getBoolean("validation") ? 5_000 : 60;

@@ -15,8 +15,8 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.lint.Rule;
 import io.faultline.scenario.preset.Presets;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +47,8 @@ class InitCommandTest {
 
     @ParameterizedTest
     @MethodSource("presets")
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("commands")
     void withEachPresetAllIsWellInTheEnd(String preset) {
         assertThat(exitCode("--like", preset, "--shards", "12", "--machines", "6", "--zones", "3"))
                 .isZero();

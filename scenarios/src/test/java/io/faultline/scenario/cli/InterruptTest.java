@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 ///
 /// A program that was started in the background of a script ignores that signal, and so does every
 /// program that it starts. The tests send the signal of `kill` then.
+@Tag("commands")
 class InterruptTest {
 
     private static final int INTERRUPTED = 130;
@@ -49,6 +51,14 @@ class InterruptTest {
     /// Sweeps and searches with a budget go the way of a search.
     private static final List<Command> MORE =
             List.of(
+                    new Command(
+                            "shrink",
+                            "shrunk.yaml",
+                            "failures/spinning-recovery --set phases.quiet=2000s --budget 10h"),
+                    new Command(
+                            "explain",
+                            "explain.json",
+                            "failures/tight-timeouts --rolls 100000 --budget 10h"),
                     new Command("search", "summary.json", "chaos/random-crash --budget 10h"),
                     new Command(
                             "tune",
@@ -63,15 +73,7 @@ class InterruptTest {
             List.of(
                     new Command(
                             "run", "result.json", "chaos/random-crash --set phases.chaos=10000h"),
-                    new Command("search", "summary.json", "chaos/random-crash --seeds 1..1000000"),
-                    new Command(
-                            "shrink",
-                            "shrunk.yaml",
-                            "failures/spinning-recovery --set phases.quiet=2000s --budget 10h"),
-                    new Command(
-                            "explain",
-                            "explain.json",
-                            "failures/tight-timeouts --rolls 100000 --budget 10h"));
+                    new Command("search", "summary.json", "chaos/random-crash --seeds 1..1000000"));
 
     static final List<Command> COMMANDS =
             Stream.concat(
@@ -125,6 +127,7 @@ class InterruptTest {
     /// The command cannot end, since nobody reads the pipe that it writes to, and would wait for
     /// half a minute.
     @Test
+    @Tag("slow")
     void theSecondSignalEndsItAtOnce() throws Exception {
         var signal = isIgnored ? "TERM" : "INT";
         var pipe = folder.resolve("pipe");

@@ -13,8 +13,8 @@ import io.faultline.scenario.museum.Defect;
 import io.faultline.scenario.museum.Museum;
 import io.faultline.scenario.shrink.Shrink;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Real programs show what is said of them.
-@EnabledIfSystemProperty(named = "validation", matches = "true") // Maven has to find their jars.
 class KnownDefectsTest {
 
     private static final Path ROOT = Path.of("..");
@@ -47,6 +46,8 @@ class KnownDefectsTest {
         "1, pekko/pekko.yaml",
         "1, spring-boot/spring-boot.yaml"
     })
+    @Tag("slow")
+    @Tag("systems")
     void foldersShowWhatTheirPageSays(int code, String scenario) {
         var command =
                 "run "
@@ -58,12 +59,23 @@ class KnownDefectsTest {
         assertThat(Cli.run(command.split(" ")).code()).isEqualTo(code);
     }
 
+    /// The defect that is quickest to reproduce.
+    @Test
+    void aPowerFailureDuringTheFirstSnapshotStopsZooKeeperAndAKillDoesNot() {
+        var defect = Museum.open().defects().get("zookeeper-first-snapshot");
+        var source = Source.of(ROOT.resolve(defect.file()));
+        assertThat(violated(defect, source, Map.of())).contains(defect.verdict());
+        assertThat(violated(defect, source, defect.settings())).isEmpty();
+    }
+
     static Collection<Defect> defects() {
         return Museum.open().defects().values();
     }
 
     @ParameterizedTest
     @MethodSource("defects")
+    @Tag("slow")
+    @Tag("defects")
     void aDefectIsThereAlsoWithFewFaultsAndNotWithWhatHelps(Defect defect) {
         var source = Source.of(ROOT.resolve(defect.file()));
         assertThat(violated(defect, source, Map.of())).contains(defect.verdict());
@@ -76,6 +88,8 @@ class KnownDefectsTest {
 
     /// The seed draws twenty faults, and what each changes is not known before.
     @Test
+    @Tag("slow")
+    @Tag("defects")
     void fewRunsAreEnoughToFindTheFaultsThatADefectTakes() {
         var defect = Museum.open().defects().get("zookeeper-4925");
         var source = Source.of(ROOT.resolve(defect.file()));

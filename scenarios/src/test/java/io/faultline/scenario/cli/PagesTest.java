@@ -7,6 +7,7 @@ import io.faultline.scenario.index.ResultsIndex;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,8 @@ class PagesTest {
                 "scenario.html",
                 "index.html"
             })
+    @Tag("slow")
+    @Tag("commands")
     void aPageCanBeReadOnAnyScreen(String name) {
         var page = folder.resolve("out").resolve(name);
         for (int width : new int[] {1280, 390}) {

@@ -6,6 +6,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.fault.OwnRole;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +134,8 @@ class ProgramSearchTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void aRunWhoseWorkerIsKilledIsRepeatedAtOnceAndThenOnResume() throws IOException {
         write(1000, "1s", role(Killer.class));
         Files.writeString(Killer.LEFT, "4");

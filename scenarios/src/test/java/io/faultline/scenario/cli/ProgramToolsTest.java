@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,8 @@ class ProgramToolsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void aSearchFindsTheSeedsThatFailAndWhatItTakes() throws IOException {
         var out = folder.resolve("out");
         assertThat(Cli.run("search", file, "--seeds", "1..8", "--shrink", "--out", out.toString()))

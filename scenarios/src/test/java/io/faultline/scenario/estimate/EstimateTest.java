@@ -9,8 +9,8 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 
 /// How likely it is that three of five nodes are down at once in a hundred hours, each of which
 /// fails once in a hundred hours: a birth-death chain, whose first passage can be computed.
+@Tag("statistics")
 class EstimateTest {
 
     private static final Optional<Ascents> NEW = Optional.empty();
@@ -108,7 +109,7 @@ class EstimateTest {
     }
 
     /// An event that is not rare is found both ways.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @Test
     void splittingAgreesWithIndependentRuns() {
         var scenario = outages(5, 600);

@@ -20,8 +20,8 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.Set;
 
 /// Runs that end early because a threshold fails.
+@Tag("mutants")
 class AbortTest {
 
     private static final int SEEDS = Boolean.getBoolean("validation") ? 5 : 1;
@@ -295,7 +296,7 @@ class AbortTest {
         return phases.end();
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @Test
     void theRunEndsAtTheFirstSecondAtWhichMeasuringAllAnewWouldEndIt() {
         var ends = new HashMap<String, Set<SimTime>>();

@@ -11,15 +11,16 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.ScenarioParser;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Runs made twice, some of them with a model that depends on what it must not.
-@EnabledIfSystemProperty(named = "validation", matches = "true")
+@Tag("slow")
+@Tag("compatibility")
 class DeterminismCheckTest {
 
     private static final SimTime END = SimTime.of(Duration.ofSeconds(30));
@@ -136,8 +137,7 @@ class DeterminismCheckTest {
     @Test
     void everyScenarioOfTheCatalogueIsTheSameTwice() {
         var all = Catalogue.load().all();
-        int step = Boolean.getBoolean("validation") ? 1 : 4;
-        for (int i = 0; i < all.size(); i += step) {
+        for (int i = 0; i < all.size(); i++) {
             var source = all.get(i);
             var scenario = new ScenarioParser().parse(source, Map.of());
             assertThat(

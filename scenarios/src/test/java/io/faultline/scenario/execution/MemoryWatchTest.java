@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.cli.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -50,7 +50,8 @@ class MemoryWatchTest {
         assertThat(folder.resolve("out/events.ndjson.gz")).isNotEmptyFile();
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("programs")
     @Test
     void aSearchWithSeveralRunsAtOnceGoesOn() throws Exception {
         assertThat(faultline("search", "--seeds", "1..2"))

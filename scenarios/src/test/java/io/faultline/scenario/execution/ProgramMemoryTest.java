@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.cli.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,8 @@ class ProgramMemoryTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void aLogFloodIsInconclusiveAndNamesItsProgram() throws Exception {
         assertThat(run("log"))
                 .containsPattern("culprit has printed .* lines .* FAULTLINE_JAVA_OPTS=-Xmx");

@@ -8,8 +8,8 @@ import io.faultline.scenario.explain.Consequences.Edge;
 import io.faultline.scenario.explain.Consequences.FaultAlignment;
 import io.faultline.scenario.explain.Consequences.What;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,7 +39,8 @@ class CounterfactualsTest {
 
     /// Every recovery overloads the partition that helped, which is failed next. That each failure
     /// comes of the one before, and not of the crash directly, is seen only by preventing it.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("statistics")
     @Test
     void aChainIsFoundLinkByLink() {
         var consequences =
@@ -193,6 +194,8 @@ class CounterfactualsTest {
 
     /// Either crash alone keeps clients waiting, who then overload everybody else.
     @Test
+    @Tag("slow")
+    @Tag("statistics")
     void aCascadeWithTwoTriggersIsJointToo() {
         var consequences =
                 Explained.of("emergent/overload-cascade", Map.of()).withCrash("P5").consequences();
@@ -216,6 +219,8 @@ class CounterfactualsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("statistics")
     void pairsFindWhatTheLatestEightWouldNotHaveShown() {
         var twelve = new StringBuilder(HEAD.replace("partitions: 5", "partitions: 24"));
         for (int rank = 1; rank <= 9; rank++) {

@@ -6,8 +6,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.Narration;
 import io.faultline.scenario.campaign.LocalEngine;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.time.Duration;
 
@@ -55,6 +55,8 @@ class NoReturnTest {
     /// A run in which all of four coins come up well: 1/16 from the start, twice as much after each
     /// throw, and 1 from the last one on.
     @Test
+    @Tag("slow")
+    @Tag("statistics")
     void whereChanceDecidesTheShareRisesAtTheInstantOfTheDecision() {
         var explained = Explained.text(SCENARIO.formatted(lucky(), "50%", "recovery-completed"));
         var noReturn = of(explained);
@@ -73,7 +75,8 @@ class NoReturnTest {
         assertThat(noReturn.complete()).isTrue();
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("statistics")
     @Test
     void moreRollsNarrowTheInterval() {
         var explained = Explained.text(SCENARIO.formatted(lucky(), "50%", "recovery-completed"));

@@ -11,6 +11,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.preset.Presets;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 
 /// Every remedy, applied as its sentence states it, passes lint and removes the harm from a run.
+@Tag("mutants")
 class RemediesTest {
 
     private static final boolean THOROUGH = Boolean.getBoolean("validation");

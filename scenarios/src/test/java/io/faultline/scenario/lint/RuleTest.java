@@ -18,6 +18,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.Written;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -364,6 +365,8 @@ class RuleTest {
     /// removes settings without effect, so it changes no run.
     @ParameterizedTest
     @MethodSource("twins")
+    @Tag("slow")
+    @Tag("mutants")
     void eachRemedyRemovesTheContradictionAndItsHarm(Twins twins) {
         var ill = written(twins.settings, twins.ill);
         var before = found(ill);

@@ -22,6 +22,7 @@ import io.faultline.scenario.Written;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.lint.Rule;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 
 /// A scenario can say what a system does by naming it.
+@Tag("statistics")
 class PresetsTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
@@ -187,6 +189,7 @@ class PresetsTest {
     /// is noticed just in time.
     @ParameterizedTest
     @MethodSource("namesWithALimit")
+    @Tag("slow")
     void whoIsGoneIsNoticedAsLateAsTheSystemSays(String name) {
         var noticed = Presets.named(name).noticed().orElseThrow();
         assertThat(slowest(name, noticed, SEEDS))

@@ -7,6 +7,7 @@ import io.faultline.scenario.format.Problem;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +219,7 @@ class SettingsFileTest {
     }
 
     @Test
+    @Tag("inputs")
     void aDamagedFileGivesValuesOrAnError() throws IOException {
         var random = new Random(1);
         var noise = "{}[]()<>\"'\\$#=:;,.¶ ";

@@ -23,6 +23,7 @@ import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.campaign.Worker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -248,6 +249,8 @@ class SearchTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void aProgramThatIsKilledGoesOnToTheSameSummary() throws Exception {
         var file = Files.writeString(folder.resolve("lossy.yaml"), Lossy.TEXT);
         var whole = folder.resolve("whole");

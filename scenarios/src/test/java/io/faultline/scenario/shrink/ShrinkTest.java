@@ -23,8 +23,8 @@ import io.faultline.scenario.campaign.Lossy;
 import io.faultline.scenario.campaign.Signature;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URL;
@@ -113,7 +113,8 @@ class ShrinkTest {
     }
 
     /// One loss of two seconds would do where there are many of three.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("commands")
     @Test
     void whatRepeatsComesToRepeatLess() {
         var often = BIG.replace("during: 61500ms..64300ms", OFTEN);
@@ -130,6 +131,8 @@ class ShrinkTest {
             "every: 10s\n    for: 3s\n    jitter: 0ms..100ms\n    within: 10s..110s\n    times: 9";
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void theSameIsAlwaysShrunkTheSameWay() {
         var again = shrink(big());
         assertThat(again.yaml()).isEqualTo(ofBig.yaml());
@@ -137,6 +140,8 @@ class ShrinkTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void itDoesNotMatterHowManyChangesAreTriedAtOnce() {
         var three = Shrink.of(big(), new LocalEngine(3), 3, () -> false).orElseThrow();
         assertThat(three.yaml()).isEqualTo(ofBig.yaml());
@@ -189,6 +194,8 @@ class ShrinkTest {
 
     /// What a search of the catalogue's general scenario finds is small when it is shrunk.
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void failuresThatWereDrawnShrinkToFewFaultsAndPartitions() {
         var source = Catalogue.load().find("chaos/twelve-partitions");
         var system = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());

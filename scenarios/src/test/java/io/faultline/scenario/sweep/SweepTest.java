@@ -13,8 +13,8 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.store.CampaignFolder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -34,6 +34,8 @@ class SweepTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void aSweepThatWasCutOffAtAnyByteOfItsLastLineGoesOnToTheSameFiles() throws IOException {
         var whole = folder.resolve("whole");
         sweep(whole, 3, 1, false);
@@ -67,7 +69,8 @@ class SweepTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("commands")
     @Test
     void aProgramThatIsKilledGoesOnToTheSameFiles() throws Exception {
         var file = Files.writeString(folder.resolve("lossy.yaml"), Lossy.TEXT);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.report.metric.Samples;
 import io.faultline.scenario.compare.Figure;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.util.List;
 import java.util.Random;
@@ -45,7 +45,8 @@ class PooledTest {
 
     /// Of a hundred comparisons of equal settings, more than eleven have a chance below 5 % in
     /// fewer than one of two hundred cases.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("statistics")
     @Test
     void equalSettingsSeldomDiffer() {
         var random = new Random(2);

@@ -16,7 +16,7 @@ import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.sweep.Sweep;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 
 /// What is given up early, of a thousand settings of a detector. Runs are made up: some heartbeats
 /// stall in each, the same ones with all settings, and one node dies.
+@Tag("statistics")
 class TuningTest {
 
     private static final int SEEDS = 20;
@@ -140,7 +141,7 @@ class TuningTest {
     }
 
     /// A quarter of all runs would be five thousand.
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("stalls")
     void aQuarterOfTheRunsIsEnoughForTheSameChoice(int stalls) {

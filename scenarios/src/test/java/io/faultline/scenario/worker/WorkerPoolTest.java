@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -80,10 +80,8 @@ class WorkerPoolTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "validation",
-            matches = "true",
-            disabledReason = "waits five seconds")
+    @Tag("slow")
+    @Tag("programs")
     void aJobThatIgnoresAnInterruptIsKilled() {
         var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
         assertThatThrownBy(() -> jvms.run(new Endless(), Running::interrupt, _ -> true, _ -> false))

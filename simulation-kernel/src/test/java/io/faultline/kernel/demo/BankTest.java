@@ -12,8 +12,8 @@ import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Exponential;
 import io.faultline.kernel.random.RandomStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.time.Duration;
 
@@ -88,7 +88,8 @@ class BankTest {
                         "1128.23850268s Customer Served[customer=4, waited=PT11M33.230748656S]");
     }
 
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("precision")
     @Test
     void inTheLongRunCustomersWaitForSixteenMinutes() {
         var queue = open(200_000).queue();

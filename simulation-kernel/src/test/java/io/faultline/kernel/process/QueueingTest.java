@@ -14,6 +14,7 @@ import io.faultline.kernel.random.Gamma;
 import io.faultline.kernel.random.RandomStream;
 
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -26,6 +27,7 @@ import java.util.function.ToDoubleFunction;
 /// The figures are computed from the formulas in Kleinrock, _Queueing Systems_, vol. 1, 1975:
 /// M/M/1, Erlang's C (waiting) and Erlang's B (loss) in chapter 3, M/D/1 and M/G/1 after Pollaczek
 /// and Khinchin in chapter 5. The mean service time is 1 s throughout.
+@Tag("precision")
 class QueueingTest {
 
     private static final double SECOND = 1e9;

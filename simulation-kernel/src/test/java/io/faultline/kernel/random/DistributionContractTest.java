@@ -18,6 +18,7 @@ import org.apache.commons.math3.distribution.TriangularDistribution;
 import org.apache.commons.math3.distribution.UniformRealDistribution;
 import org.apache.commons.math3.distribution.WeibullDistribution;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 
 /// What every kind of distribution promises. A new kind is tested once it has a line in `SAMPLES`,
 /// and until then fails [#everyKindHasASample].
+@Tag("precision")
 class DistributionContractTest {
     /// A fixed seed either passes or does not; these bounds say how surprising a failure is for one
     /// that nobody chose. 4 standard errors: 1 in 16 000. Kolmogorov's 1.95 / √n: 1 in 1 000.

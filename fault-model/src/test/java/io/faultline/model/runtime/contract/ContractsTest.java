@@ -92,7 +92,7 @@ class ContractsTest {
 
     @Test
     void anOrdinaryJvmSaysSo() throws Exception {
-        assumeTrue("write".equals(System.getProperty("golden")));
+        assumeTrue("write".equals(System.getProperty("golden")), "runs only with -Dgolden=write");
         var runs = new ArrayList<Future<String>>();
         try (var pool = Executors.newFixedThreadPool(2)) {
             for (var name : names().toList()) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.Workload.Size;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -26,7 +26,8 @@ class LargeHistoryTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LISTED_QUEUE")
-    @EnabledIfSystemProperty(named = "validation", matches = "true")
+    @Tag("slow")
+    @Tag("mutants")
     void harderWorkloadsAreDecidedBothWays(Workload workload) {
         assertDecided(workload, 2);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.invariant.history.History.Type;
 import io.faultline.report.invariant.history.Workload.Size;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 
 /// The checker agrees with trying all orders.
+@Tag("mutants")
 class ObjectCheckTest {
 
     private static final boolean THOROUGH = Boolean.getBoolean("validation");
