@@ -17,24 +17,26 @@ import java.util.List;
 public sealed interface BucketObserved extends OfPart {
 
     /// @param replicas the partitions that have a copy beside the owner
-    @Definition("at the start, once for each bucket, in order of number")
+    @Definition(
+            "the initial placement of a bucket; recorded once per bucket at the start, in order of"
+                    + " bucket number")
     record BucketPlaced(int bucket, PartitionId owner, List<PartitionId> replicas, int entities)
             implements BucketObserved {}
 
     /// @param epoch counts the decisions about the bucket
-    @Definition("a controller decides which partitions have a bucket")
+    @Definition("a controller assigns a bucket to an owner and its replicas")
     @Sentence(
             about = RECOVERY,
-            value = "bucket {bucket} is to be owned by {owner}, {with}{replicas}, in epoch {epoch}")
+            value = "bucket {bucket} is assigned to {owner} in epoch {epoch}, {with}{replicas}")
     record BucketAssigned(int bucket, long epoch, PartitionId owner, List<PartitionId> replicas)
             implements BucketObserved, ByAuthority {
 
         /// What stands before the replicas in a sentence.
         String with() {
             return switch (replicas.size()) {
-                case 0 -> "without a replica";
-                case 1 -> "with a replica at ";
-                default -> "with replicas at ";
+                case 0 -> "with no replicas";
+                case 1 -> "with a replica on ";
+                default -> "with replicas on ";
             };
         }
     }
@@ -43,25 +45,25 @@ public sealed interface BucketObserved extends OfPart {
     ///
     /// @param epoch the decision by which it does so
     /// @param behind how old the newest write is that it may have; 0 if it has all that counted
-    @Definition("a partition begins to serve a bucket")
+    @Definition("a shard starts serving a bucket")
     @Sentence(
             about = TRUTH,
             value =
-                    "{partition} serves bucket {bucket} in epoch {epoch}[behind?, as it was"
-                            + " {behind} ago]")
+                    "{partition} serves bucket {bucket} in epoch {epoch}[behind?, from a copy that"
+                            + " is {behind} out of date]")
     record BucketTaken(int bucket, PartitionId partition, long epoch, Duration behind)
             implements BucketObserved {}
 
     /// @param epoch the decision by which it had served it
-    @Definition("a partition hears that it no longer owns a bucket")
+    @Definition("a shard learns that it no longer owns a bucket")
     @Sentence(about = TRUTH, value = "{partition} no longer serves bucket {bucket}")
     record BucketReleased(int bucket, PartitionId partition, long epoch)
             implements BucketObserved {}
 
-    @Definition("a partition has another complete copy of a bucket")
+    @Definition("a shard obtains a complete copy of a bucket")
     record BucketCopied(int bucket, PartitionId partition) implements BucketObserved {}
 
-    @Definition("in truth, the last copy of a bucket is gone")
+    @Definition("the last copy of a bucket is lost (ground truth)")
     @Sentence(about = TRUTH, value = "the last copy of bucket {bucket} is lost")
     record BucketLost(int bucket) implements BucketObserved {}
 }

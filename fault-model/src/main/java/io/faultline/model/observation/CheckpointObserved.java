@@ -12,19 +12,17 @@ import java.time.Duration;
 public sealed interface CheckpointObserved extends OfPart {
 
     /// @param bytes how much there is to write
-    @Definition("the state of a partition is captured, and is being written")
+    @Definition("a shard captures its state and starts writing a checkpoint")
     record CheckpointBegun(PartitionId partition, int number, long bytes)
             implements CheckpointObserved {}
 
     /// @param took since it was captured
-    @Definition("a checkpoint is durable")
+    @Definition("a checkpoint becomes durable")
     record CheckpointWritten(PartitionId partition, int number, Duration took)
             implements CheckpointObserved {}
 
-    @Definition("a checkpoint never becomes durable")
-    @Sentence(
-            about = RECOVERY,
-            value = "checkpoint {number} of {partition} is not finished: {cause}")
+    @Definition("a checkpoint is aborted before it becomes durable")
+    @Sentence(about = RECOVERY, value = "checkpoint {number} of {partition} is aborted: {cause}")
     record CheckpointAborted(PartitionId partition, int number, CheckpointFailure cause)
             implements CheckpointObserved {}
 
@@ -39,7 +37,7 @@ public sealed interface CheckpointObserved extends OfPart {
     }
 
     /// @param writing the number of that
-    @Definition("it is time for a checkpoint, but the last one is still being written")
+    @Definition("a checkpoint is skipped because the previous one is still being written")
     record CheckpointSkipped(PartitionId partition, int writing) implements CheckpointObserved {}
 
     /// A partition has its state again, as it was at a checkpoint.
@@ -48,18 +46,18 @@ public sealed interface CheckpointObserved extends OfPart {
     /// @param lost for how long the partition had worked since then when it crashed
     /// @param after since the crash
     /// @param bytes how much was read
-    @Definition("a partition has its state again, as it was at a checkpoint")
+    @Definition("a shard restores its state from a checkpoint")
     @Sentence(
             about = RECOVERY,
             value =
-                    "{partition} [number?goes back to checkpoint {number}:begins from scratch] and"
-                            + " loses what it did in the last {lost}")
+                    "{partition} [number?rolls back to checkpoint {number}:restarts from scratch]"
+                            + " and loses {lost} of work")
     record StateRestored(
             PartitionId partition, int number, Duration lost, Duration after, long bytes)
             implements CheckpointObserved {}
 
-    @Definition("a partition does not get its state back")
-    @Sentence(about = RECOVERY, value = "{partition} does not get its state back: {cause}")
+    @Definition("a shard fails to restore its state")
+    @Sentence(about = RECOVERY, value = "{partition} fails to restore its state: {cause}")
     record StateNotRestored(PartitionId partition, RestoreFailure cause)
             implements CheckpointObserved {}
 

@@ -11,10 +11,10 @@ public sealed interface DiskObserved extends OfPart {
 
     /// @param journal in which it would be
     /// @param answers how many
-    @Definition("a node starts again, and its disk does not have all that was answered before")
+    @Definition("a node restarts, and its disk lacks data that the node had already acknowledged")
     @Sentence(
             about = STATUS,
-            value = "{node} has forgotten {answers answer} that {journal} had not stored for good")
+            value = "{node} has lost {answers acknowledgement} that {journal} had not made durable")
     record AnswersForgotten(NodeId node, String journal, int answers) implements DiskObserved {
 
         /// Whether a member had given them that elects leaders: votes, and entries of the log.
@@ -26,10 +26,10 @@ public sealed interface DiskObserved extends OfPart {
     /// A node has started again, and finds what it has stored to be corrupt. The actor that stored
     /// it takes no part from now on.
     @Definition(
-            "a node starts again, and finds what it has stored to be corrupt; it refuses whatever"
-                    + " needs that")
+            "a node restarts and finds its stored data corrupt; it rejects every request that needs"
+                    + " the data")
     @Sentence(
             about = STATUS,
-            value = "{node} cannot read {journal}, and refuses everything that needs it")
+            value = "{node} cannot read {journal} and rejects every request that needs it")
     record JournalRefused(NodeId node, String journal) implements DiskObserved {}
 }

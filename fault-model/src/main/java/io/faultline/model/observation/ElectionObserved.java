@@ -16,40 +16,36 @@ public sealed interface ElectionObserved extends OfPart {
 
     /// @param term terms count from 1
     /// @param trial whether it only asks if it would get them, before it begins the term
-    @Definition("a member asks the others for their votes, or whether it would get them")
-    @Sentence(
-            about = QUORUM,
-            value = "{node} asks [trial?whether it would be elected in:for votes in] term {term}")
+    @Definition("a member requests votes or pre-votes from the other members")
+    @Sentence(about = QUORUM, value = "{node} requests [trial?pre-votes:votes] for term {term}")
     record VoteAsked(NodeId node, long term, boolean trial) implements ElectionObserved {}
 
-    @Definition("a member gives its vote of a term")
+    @Definition("a member casts its vote for a term")
     record VoteGiven(NodeId voter, NodeId candidate, long term) implements ElectionObserved {}
 
     /// @param votes its own included
     /// @param needed how many make it the leader
-    @Definition("a candidate has too few votes at the end of its time")
+    @Definition("an election times out before the candidate has enough votes")
     @Sentence(
             about = QUORUM,
-            value = "{node} is not elected in term {term}: {votes} of {needed vote}")
+            value = "{node} is not elected in term {term}: it has {votes vote} and needs {needed}")
     record ElectionFailed(NodeId node, long term, int votes, int needed)
             implements ElectionObserved {}
 
-    @Definition("a member begins to lead, as it believes")
-    @Sentence(about = QUORUM, value = "{node} leads in term {term}")
+    @Definition("a member considers itself elected and starts acting as leader")
+    @Sentence(about = QUORUM, value = "{node} becomes leader in term {term}")
     record LeaderElected(NodeId node, long term) implements ElectionObserved {}
 
-    @Definition("a member hears of the leader of a term for the first time")
+    @Definition("a member first learns who is the leader of a term")
     record LeaderFollowed(NodeId node, NodeId leader, long term) implements ElectionObserved {}
 
     /// @param took since it was elected
-    @Definition("a new leader has learnt from the partitions what it needs to act")
-    @Sentence(
-            about = QUORUM,
-            value = "{node} knows what it needs to lead in term {term} after {took}")
+    @Definition("a new leader has collected the state that it needs from the shards")
+    @Sentence(about = QUORUM, value = "{node} is ready to lead in term {term} after {took}")
     record LeaderReady(NodeId node, long term, Duration took) implements ElectionObserved {}
 
-    @Definition("a member stops leading")
-    @Sentence(about = QUORUM, value = "{node} no longer leads in term {term}: {cause}")
+    @Definition("a leader steps down")
+    @Sentence(about = QUORUM, value = "{node} steps down as leader of term {term}: {cause}")
     record LeaderSteppedDown(NodeId node, long term, StepDownCause cause)
             implements ElectionObserved {}
 
@@ -71,15 +67,15 @@ public sealed interface ElectionObserved extends OfPart {
 
     /// @param number counts the entries of a leader
     /// @param latency since it was added
-    @Definition("a majority has stored an entry that a leader had added to the log")
+    @Definition("a log entry is committed: a majority has stored it")
     record EntryCommitted(NodeId node, long term, long number, Duration latency)
             implements ElectionObserved, Traffic {}
 
     /// @param lasts how long it is valid from now on
-    @Definition("a store gives the lease to a member, or renews it")
+    @Definition("the lease store grants or renews a member's lease")
     record LeaseGranted(NodeId node, long term, Duration lasts) implements ElectionObserved {}
 
-    @Definition("a lease was not renewed, so another member may get it")
-    @Sentence(about = QUORUM, value = "the lease of {node} of term {term} is over")
+    @Definition("a lease expires without renewal, so another member can acquire it")
+    @Sentence(about = QUORUM, value = "the lease of {node} for term {term} expires")
     record LeaseExpired(NodeId node, long term) implements ElectionObserved {}
 }

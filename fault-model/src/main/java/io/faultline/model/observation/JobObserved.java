@@ -9,18 +9,18 @@ import io.faultline.model.observation.Observed.OfPart;
 /// What is observed of jobs that partitions do.
 public sealed interface JobObserved extends OfPart {
 
-    @Definition("a job of a failed partition goes to another one")
-    @Sentence(about = RECOVERY, value = "job {job} goes to {partition}")
+    @Definition("a job moves from a failed shard to another shard")
+    @Sentence(about = RECOVERY, value = "job {job} moves to {partition}")
     record JobMoved(String job, PartitionId partition) implements JobObserved {}
 
-    @Definition("no healthy partition can do a job")
-    @Sentence(about = RECOVERY, value = "job {job} waits: no healthy partition can do it")
+    @Definition("no healthy shard can run a job")
+    @Sentence(about = RECOVERY, value = "job {job} waits: no healthy shard can run it")
     record JobStranded(String job) implements JobObserved {}
 
-    @Definition("a partition does a job from now on")
-    @Sentence(about = RECOVERY, value = "{partition} does job {job}")
+    @Definition("a shard starts running a job")
+    @Sentence(about = RECOVERY, value = "{partition} starts job {job}")
     record JobStarted(String job, PartitionId partition) implements JobObserved {}
 
-    @Definition("a partition does a job no longer")
+    @Definition("a shard stops running a job")
     record JobStopped(String job, PartitionId partition) implements JobObserved {}
 }

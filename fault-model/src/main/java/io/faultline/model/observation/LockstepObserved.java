@@ -17,10 +17,10 @@ public sealed interface LockstepObserved extends OfPart {
     ///
     /// @param slice the slice that it had done, from 1
     /// @param missing the neighbours that had not done it yet
-    @Definition("a partition had to wait for its neighbours, and goes on")
+    @Definition("a shard continues after waiting for its neighbours")
     @Sentence(
             about = RECOVERY,
-            value = "[missing?{partition} goes on after slice {slice} without {missing}]")
+            value = "[missing?{partition} continues after slice {slice} without {missing}]")
     record SliceAwaited(
             PartitionId partition, long slice, Duration waited, List<PartitionId> missing)
             implements LockstepObserved {}

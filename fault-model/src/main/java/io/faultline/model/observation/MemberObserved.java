@@ -36,21 +36,24 @@ public sealed interface MemberObserved extends OfPart {
     /// What a member does that has reason to stop itself.
     enum Reaction {
         @Definition(
-                "continues to serve, and contradicts. That counts as a heartbeat that cannot get"
-                    + " lost, and arrives before a suspicion becomes a failure. If only a recovery"
-                    + " heals, the partition stays failed until then")
+                "keeps serving and refutes the declaration. The refutation counts as a heartbeat"
+                    + " that cannot be lost and that arrives before a suspicion becomes a failure."
+                    + " If only a recovery can heal a shard, the shard stays failed until it is"
+                    + " recovered")
         REFUTE,
-        @Definition("continues to serve; leaders on its node step down")
+        @Definition("keeps serving; leaders on its node step down")
         STEP_DOWN,
-        @Definition("refuses operations that write (`writes` in the workload is their share)")
+        @Definition(
+                "rejects writes (`writes` in the workload sets the fraction of operations that"
+                        + " write)")
         REFUSE_WRITES,
-        @Definition("refuses all operations")
+        @Definition("rejects all operations")
         REFUSE_ALL,
         @Definition(
-                "runs nothing on its node but the member itself, until it hears from enough others;"
-                        + " for `noQuorum` only")
+                "pauses everything on its node except the member itself, until it hears from enough"
+                        + " other members; for `noQuorum` only")
         PAUSE,
-        @Definition("stops its node at once")
+        @Definition("stops its node immediately")
         EXIT;
 
         /// Which operations the member refuses.
@@ -65,13 +68,13 @@ public sealed interface MemberObserved extends OfPart {
 
     /// @param refusal what it still refuses
     @Definition(
-            "a member that stores buckets refuses less than before, but still has a reason to"
-                    + " stop")
-    @Sentence(about = STATUS, value = "{node} now refuses {refusal}")
+            "a member that stores buckets rejects fewer operations than before, but still has a"
+                    + " reason to stop")
+    @Sentence(about = STATUS, value = "{node} now rejects {refusal}")
     record RefusalEased(NodeId node, Refusal refusal) implements MemberObserved {}
 
     /// @param after since it stopped itself
-    @Definition("a member serves again")
+    @Definition("a member resumes serving")
     @Sentence(about = STATUS, value = "{node} returns {how} after {after}")
     record MemberReturned(NodeId node, Comeback how, Duration after) implements MemberObserved {}
 
@@ -87,8 +90,8 @@ public sealed interface MemberObserved extends OfPart {
         BY_MERGING
     }
 
-    @Definition("a brake delays a recovery")
-    @Sentence(about = RECOVERY, value = "the recovery of {partition} is held back: {brake}")
+    @Definition("throttling delays a recovery")
+    @Sentence(about = RECOVERY, value = "recovery of {partition} is throttled: {brake}")
     record RecoveryHeldBack(PartitionId partition, Brake brake)
             implements MemberObserved, ByAuthority {}
 

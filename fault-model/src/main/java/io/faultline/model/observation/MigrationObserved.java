@@ -14,25 +14,27 @@ import java.time.Duration;
 /// The migrations of an owner are numbered from 1.
 public sealed interface MigrationObserved extends OfPart {
 
-    @Definition("an owner begins to hand a bucket over")
-    @Sentence(about = RECOVERY, value = "{from} begins to hand bucket {bucket} over to {to}")
+    @Definition("an owner starts migrating a bucket")
+    @Sentence(about = RECOVERY, value = "{from} starts migrating bucket {bucket} to {to}")
     record MigrationBegun(int bucket, PartitionId from, PartitionId to, long number)
             implements MigrationObserved {}
 
-    @Definition("a partition promises to do what the owner decides, and is in doubt from then on")
+    @Definition(
+            "a shard prepares for a migration: it agrees to follow the owner's decision and is in"
+                    + " doubt until it learns the outcome")
     @Sentence(
             about = RECOVERY,
-            value = "{partition} is ready for bucket {bucket}, and waits for what {from} decides")
+            value = "{partition} is prepared for bucket {bucket} and awaits the decision of {from}")
     record MigrationPromised(int bucket, PartitionId partition, PartitionId from, long number)
             implements MigrationObserved {}
 
-    @Definition("an owner has decided to hand the bucket over")
-    @Sentence(about = RECOVERY, value = "{from} decides to hand bucket {bucket} over to {to}")
+    @Definition("an owner commits a migration")
+    @Sentence(about = RECOVERY, value = "{from} commits the migration of bucket {bucket} to {to}")
     record MigrationCommitted(int bucket, PartitionId from, PartitionId to, long number)
             implements MigrationObserved {}
 
-    @Definition("an owner keeps the bucket")
-    @Sentence(about = RECOVERY, value = "{from} keeps bucket {bucket}: {cause}")
+    @Definition("an owner aborts a migration and keeps the bucket")
+    @Sentence(about = RECOVERY, value = "{from} aborts the migration of bucket {bucket}: {cause}")
     record MigrationAborted(
             int bucket, PartitionId from, PartitionId to, long number, AbortCause cause)
             implements MigrationObserved {}
@@ -46,7 +48,7 @@ public sealed interface MigrationObserved extends OfPart {
     }
 
     /// @param inDoubt for how long it had not known
-    @Definition("a partition learns the outcome")
+    @Definition("a shard learns the outcome of a migration")
     @Sentence(
             about = RECOVERY,
             value =
@@ -68,18 +70,18 @@ public sealed interface MigrationObserved extends OfPart {
     }
 
     /// @param took since it was asked for
-    @Definition("the former owner knows that all have done as decided")
+    @Definition("the former owner learns that all participants have applied the migration")
     @Sentence(
             about = RECOVERY,
-            value = "{from} has handed bucket {bucket} over to {to} after {took}")
+            value = "{from} finishes migrating bucket {bucket} to {to} after {took}")
     record MigrationFinished(
             int bucket, PartitionId from, PartitionId to, long number, Duration took)
             implements MigrationObserved {}
 
-    @Definition("a partition does not begin to hand a bucket over that it was asked for")
+    @Definition("a shard rejects a request to migrate a bucket")
     @Sentence(
             about = RECOVERY,
-            value = "{from} does not hand bucket {bucket} over to {to}: {cause}")
+            value = "{from} refuses to migrate bucket {bucket} to {to}: {cause}")
     record MigrationRefused(
             int bucket, PartitionId from, PartitionId to, MigrationRefusalCause cause)
             implements MigrationObserved {}
@@ -96,7 +98,7 @@ public sealed interface MigrationObserved extends OfPart {
         OWNER_DOWN
     }
 
-    @Definition("a partition was told again what it had done already")
+    @Definition("a shard receives a duplicate commit for a migration that it has already applied")
     record CommitRepeated(int bucket, PartitionId partition, PartitionId from, long number)
             implements MigrationObserved {}
 }

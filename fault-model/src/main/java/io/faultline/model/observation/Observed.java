@@ -63,50 +63,52 @@ public sealed interface Observed extends Observation {
                     ViewObserved {}
 
     /// @param entities how many entities it owns
-    @Definition("at the start, once for each partition, in order of rank")
+    @Definition(
+            "the initial placement of a shard; recorded once per shard at the start, in order of"
+                    + " rank")
     record PartitionPlaced(PartitionId partition, NodeId node, String region, int entities)
             implements Observed {}
 
-    @Definition("a node that was up stops")
+    @Definition("a running node crashes")
     @Sentence(about = TRUTH, value = "node {node} crashes")
     record NodeCrashed(NodeId node) implements Observed {}
 
-    @Definition("a node has finished its work, and stops as it was told to")
+    @Definition("a node finishes its work and stops on request")
     @Sentence(about = TRUTH, value = "node {node} stops")
     record NodeStopped(NodeId node) implements Observed {}
 
     /// @param incarnation how often it has started, the first time being 1
-    @Definition("a node works again, from scratch")
-    @Sentence(about = TRUTH, value = "node {node} starts again, incarnation {incarnation}")
+    @Definition("a node restarts from scratch")
+    @Sentence(about = TRUTH, value = "node {node} restarts (incarnation {incarnation})")
     record NodeRestarted(NodeId node, int incarnation) implements Observed {}
 
     @Definition(
-            "all data of a node is lost, and the node cannot be started; after `node-crashed` if it"
+            "a node loses all its data and cannot be started; follows `node-crashed` if the node"
                     + " was up")
-    @Sentence(about = TRUTH, value = "all that node {node} stored is lost")
+    @Sentence(about = TRUTH, value = "node {node} loses all its data")
     record NodeWiped(NodeId node) implements Observed {}
 
     @Definition(
-            "an empty machine has taken the place of a wiped node; `node-restarted` follows unless"
-                    + " a crash keeps it down")
-    @Sentence(about = TRUTH, value = "an empty machine takes the place of node {node}")
+            "an empty machine replaces a wiped node; `node-restarted` follows unless a crash keeps"
+                    + " the node down")
+    @Sentence(about = TRUTH, value = "an empty machine replaces node {node}")
     record NodeReplaced(NodeId node) implements Observed {}
 
     @Definition("a node is paused: nothing runs on it, and nothing is lost")
     @Sentence(about = TRUTH, value = "node {node} is paused")
     record NodePaused(NodeId node) implements Observed {}
 
-    @Definition("a paused node continues where it was")
-    @Sentence(about = TRUTH, value = "node {node} goes on")
+    @Definition("a paused node resumes")
+    @Sentence(about = TRUTH, value = "node {node} resumes")
     record NodeResumed(NodeId node) implements Observed {}
 
     @Definition(
-            "a partition becomes unavailable: its node crashed, was stopped, is paused, or is cut"
-                    + " off from the coordinator's")
+            "a shard becomes unavailable: its node crashed, was stopped, is paused, or is cut off"
+                    + " from the coordinator's node")
     @Sentence(about = TRUTH, value = "{partition} is down: {cause}")
     record PartitionDown(PartitionId partition, DownCause cause) implements Observed {}
 
-    @Definition("a partition is available again")
+    @Definition("a shard is available again")
     @Sentence(about = TRUTH, value = "{partition} is up again")
     record PartitionUp(PartitionId partition) implements Observed {}
 
@@ -125,13 +127,19 @@ public sealed interface Observed extends Observation {
 
     /// Where members elect a leader, one of them exchanges messages with too few others to lead,
     /// but with a member that reaches a majority.
-    @Definition("a member reaches too few others to lead, but one that reaches a majority")
-    @Sentence(about = TRUTH, value = "{node} can follow a leader, but reaches too few to lead")
+    @Definition(
+            "a member cannot reach enough members to lead, but can reach a member that reaches a"
+                    + " majority")
+    @Sentence(
+            about = TRUTH,
+            value = "{node} can follow a leader, but reaches too few members to lead")
     record LeadOutOfReach(NodeId node) implements Observed {}
 
     /// That is over: the member reaches a majority itself, or none that does.
-    @Definition("that is over: it reaches a majority itself, or no member that does")
-    @Sentence(about = TRUTH, value = "{node} no longer reaches just enough to follow")
+    @Definition(
+            "ends `lead-out-of-reach`: the member now reaches a majority itself, or no longer"
+                    + " reaches a member that does")
+    @Sentence(about = TRUTH, value = "{node} now reaches either a majority or no possible leader")
     record LeadInReach(NodeId node) implements Observed {}
 
     /// In truth, no majority of the partitions is up and can exchange messages with each other, or
@@ -141,19 +149,19 @@ public sealed interface Observed extends Observation {
     /// @param largest how many partitions of the largest set can, both ways
     /// @param needed how many are a strict majority
     @Definition(
-            "no strict majority of the partitions is up and can exchange messages pairwise, or with"
-                    + " one of them where they elect a leader; again each time that the size of the"
-                    + " largest connected set changes")
+            "no strict majority of the shards is up and connected (pairwise or, with leader"
+                + " election, through one of them); recorded again whenever the size of the largest"
+                + " connected set changes")
     @Sentence(
             about = TRUTH,
-            value = "no majority is left: {largest} can exchange messages, but {needed} must")
+            value = "no majority is left: {largest shard} connected, {needed} needed")
     record QuorumGone(int largest, int needed) implements Observed {}
 
     /// @param largest and `needed` as in [QuorumGone]
     @Definition("a strict majority is up and connected again")
     @Sentence(
             about = TRUTH,
-            value = "there is a majority again: {largest} can exchange messages, and {needed} must")
+            value = "a majority is restored: {largest shard} connected, {needed} needed")
     record QuorumBack(int largest, int needed) implements Observed {}
 
     /// @param fault its position in the scenario, from 0
@@ -162,12 +170,12 @@ public sealed interface Observed extends Observation {
     /// @param targets the partitions that it concerns
     /// @param occurrence how often its time has come, the first time being 1
     @Definition(
-            "the planned time of a fault has come; `occurrence` counts how often, and is 1 if it is"
-                    + " missing")
+            "a fault is injected at its scheduled time; `occurrence` numbers its injections"
+                    + " (default: 1)")
     @Sentence(
             about = FAULT,
             value =
-                    "fault {fault}[occurrence=1?: #{occurrence}] begins: {kind}[targets? of"
+                    "fault {fault}[occurrence=1?: #{occurrence}] begins: {kind}[targets? on"
                             + " {targets}]")
     record FaultInjected(
             int fault,
@@ -193,8 +201,8 @@ public sealed interface Observed extends Observation {
     ///
     /// @param occurrence as in [FaultInjected]
     @Definition(
-            "a fault makes its first change: a node crashes, a message is lost, an actor reads a"
-                    + " clock that was set")
+            "a fault has its first effect: a node crashes, a message is lost, or an actor reads an"
+                    + " altered clock")
     @Sentence(about = FAULT, value = "fault {fault}[occurrence=1?: #{occurrence}] takes effect")
     record FaultTookEffect(int fault, @Usually(1) int occurrence) implements Observed {
 
@@ -231,12 +239,12 @@ public sealed interface Observed extends Observation {
     /// @param out how many partitions would have been out, of those that count
     /// @param allowed how many may be
     /// @param occurrence as in [FaultInjected]
-    @Definition("a fault is skipped, since it would exceed the budget")
+    @Definition("a fault is skipped because it would exceed the fault budget")
     @Sentence(
             about = FAULT,
             value =
-                    "fault {fault}[occurrence=1?: #{occurrence}] is skipped: {kind}, for the budget"
-                            + " allows {allowed partition} to be out, and {out} would be")
+                    "fault {fault}[occurrence=1?: #{occurrence}] is skipped: {kind} would leave"
+                            + " {out shard} down, but the budget allows {allowed}")
     record FaultSkipped(int fault, String kind, int out, int allowed, int occurrence)
             implements Observed {}
 
@@ -245,7 +253,7 @@ public sealed interface Observed extends Observation {
     }
 
     /// @param action its position in the script, from 0
-    @Definition("the script acts")
+    @Definition("the script performs an action")
     @Sentence(about = SCRIPT, value = "action {action}: {kind}")
     record ActionTaken(int action, String kind, String detail) implements Observed {}
 
@@ -256,8 +264,8 @@ public sealed interface Observed extends Observation {
             implements Observed, Traffic {}
 
     @Definition(
-            "a message is lost: at random, by a split, because its receiver is down, or because it"
-                    + " is damaged")
+            "a message is lost: at random, in a network split, because its receiver is down, or"
+                    + " because it is corrupted")
     record MessageDropped(MessageKind message, NodeId from, NodeId to, DropCause cause)
             implements Observed {}
 
@@ -274,7 +282,7 @@ public sealed interface Observed extends Observation {
     }
 
     /// @param consecutive how many reports of this kind there were in a row, this one included
-    @Definition("a partition is reported for a broken round or a failed synchronisation")
+    @Definition("a shard is reported for a broken barrier round or a failed synchronisation")
     @Sentence(about = STATUS, value = "{partition} is reported: {kind}, {consecutive} in a row")
     record Reported(PartitionId partition, ReportKind kind, int consecutive)
             implements Observed, ByAuthority {}
@@ -285,7 +293,7 @@ public sealed interface Observed extends Observation {
         SYNC_FAILURE
     }
 
-    @Definition("a controller changes its belief about a partition")
+    @Definition("a controller changes the status of a shard in its view")
     @Sentence(about = STATUS, value = "{partition} {from} → {to}: {reason}")
     record StatusChanged(
             PartitionId partition, PartitionStatus from, PartitionStatus to, StatusReason reason)
@@ -293,9 +301,11 @@ public sealed interface Observed extends Observation {
 
     /// A heartbeat came from a partition that is taken to be down; it changes nothing.
     @Definition(
-            "a heartbeat comes from a partition that its listener believes failed; it does not make"
-                    + " the partition healthy")
-    @Sentence(about = STATUS, value = "a heartbeat of {partition} comes too late and is ignored")
+            "a heartbeat arrives from a shard that the receiver has declared failed; it does not"
+                    + " make the shard healthy")
+    @Sentence(
+            about = STATUS,
+            value = "a heartbeat from {partition} arrives too late and is ignored")
     record LateHeartbeat(PartitionId partition) implements Observed {}
 
     /// A round began: with its first arrival, unless the barrier opens rounds by itself.
@@ -303,30 +313,24 @@ public sealed interface Observed extends Observation {
     /// @param round rounds count from 1
     /// @param expected how many partitions have to arrive
     @Definition(
-            "the first partition reaches the barrier, or the time for the next round begins without"
-                    + " one")
+            "a barrier round opens: the first shard arrives, or the round is due before any shard"
+                    + " has arrived")
     record RoundOpened(long round, int expected) implements Observed {}
 
     /// @param took from the opening until the barrier noticed the last arrival, which it does at
     ///   once unless it polls
     /// @param last who arrived last
-    @Definition("the last partition reaches the barrier in time")
+    @Definition("the last shard reaches the barrier in time")
     record RoundCompleted(long round, Duration took, PartitionId last) implements Observed {}
 
     /// @param missing who did not arrive, in order of rank
-    @Definition("the deadline passes and a partition is missing")
-    @Sentence(
-            about = STATUS,
-            value = "round {round} of the barrier is broken[missing?, without {missing}]")
+    @Definition("a barrier round reaches its deadline with a shard missing")
+    @Sentence(about = STATUS, value = "barrier round {round} breaks[missing?, missing {missing}]")
     record RoundBroken(long round, List<PartitionId> missing) implements Observed {}
 
     /// @param missing who did not arrive, in order of rank
-    @Definition(
-            "the deadline passes and a partition is missing, at a barrier that continues without"
-                    + " it")
-    @Sentence(
-            about = STATUS,
-            value = "round {round} of the barrier goes on[missing?, without {missing}]")
+    @Definition("a barrier round reaches its deadline and continues without the missing shards")
+    @Sentence(about = STATUS, value = "barrier round {round} continues[missing? without {missing}]")
     record RoundWentOn(long round, List<PartitionId> missing) implements Observed {}
 
     /// What the quorum means for a partition that has just failed.
@@ -337,8 +341,8 @@ public sealed interface Observed extends Observation {
     /// @param inProgress recoveries that hold the lock or wait for it
     /// @param total partitions of the cluster
     @Definition(
-            "a partition has failed, and the controller decides by the state of the quorum: recover"
-                    + " it now (1), later (2) or not at all (3)")
+            "a shard has failed, and the controller decides from the quorum state whether to"
+                    + " recover it now (1), later (2) or not at all (3)")
     @Sentence(
             about = QUORUM,
             value =
@@ -347,11 +351,11 @@ public sealed interface Observed extends Observation {
     record QuorumJudged(PartitionId partition, int state, int active, int inProgress, int total)
             implements Observed, ByAuthority {}
 
-    @Definition("the partitions that are believed healthy are no quorum any more")
+    @Definition("the shards considered healthy no longer form a quorum")
     @Sentence(about = QUORUM, value = "quorum lost: {active} of {total} active")
     record QuorumLost(int active, int total) implements Observed, ByAuthority {}
 
-    @Definition("the partitions that are believed healthy are a quorum again")
+    @Definition("the shards considered healthy form a quorum again")
     @Sentence(about = QUORUM, value = "quorum restored: {active} of {total} active")
     record QuorumRestored(int active, int total) implements Observed, ByAuthority {}
 
@@ -364,7 +368,7 @@ public sealed interface Observed extends Observation {
     record LockGranted(PartitionId partition, Duration waited) implements Observed, ByAuthority {}
 
     @Definition(
-            "a recovery is refused at once: there is no quorum, or the partition is being"
+            "a recovery is refused immediately: there is no quorum, or the shard is already being"
                     + " recovered")
     @Sentence(about = RECOVERY, value = "recovery of {partition} refused: {cause}")
     record LockRefused(PartitionId partition, RefusalCause cause)
@@ -376,39 +380,42 @@ public sealed interface Observed extends Observation {
         ALREADY_RECOVERING
     }
 
-    @Definition("a recovery has waited too long for a permit")
-    @Sentence(about = RECOVERY, value = "recovery of {partition} waited too long for a permit")
+    @Definition("a recovery times out waiting for a permit")
+    @Sentence(about = RECOVERY, value = "recovery of {partition} times out waiting for a permit")
     record LockTimedOut(PartitionId partition) implements Observed, ByAuthority {}
 
     @Definition(
-            "a recovery that waited for a permit is not needed any more: the partition is healthy")
-    @Sentence(about = RECOVERY, value = "recovery of {partition} is not needed any more")
+            "a recovery that was waiting for a permit is no longer needed because the shard is"
+                    + " healthy")
+    @Sentence(about = RECOVERY, value = "recovery of {partition} is no longer needed")
     record LockWithdrawn(PartitionId partition) implements Observed, ByAuthority {}
 
     /// @param contenders how many they were, this one included
-    @Definition("more recoveries come at one instant than there are permits, and none gets one")
+    @Definition(
+            "more recoveries request a permit at the same instant than there are permits, and none"
+                    + " gets one")
     @Sentence(
             about = RECOVERY,
-            value = "recovery of {partition} gets no permit, {contenders} came at once")
+            value = "recovery of {partition} gets no permit: {contenders} requests collided")
     record LockCollided(PartitionId partition, int contenders) implements Observed, ByAuthority {}
 
-    @Definition("a recovery gives its permit back")
-    @Sentence(about = RECOVERY, value = "recovery of {partition} gives its permit back")
+    @Definition("a recovery releases its permit")
+    @Sentence(about = RECOVERY, value = "recovery of {partition} releases its permit")
     record LockReleased(PartitionId partition) implements Observed, ByAuthority {}
 
     @Definition("the first recovery pauses operations")
     @Sentence(about = PAUSE, value = "operations are paused")
     record Paused() implements Observed, ByAuthority {}
 
-    @Definition("no operation is in flight any more")
+    @Definition("all in-flight operations have finished")
     @Sentence(about = PAUSE, value = "no operation in flight after {waited}")
     record Quiesced(Duration waited) implements Observed, ByAuthority {}
 
     /// @param inFlight how many partitions had not said that nothing is in flight there
-    @Definition("operations are still in flight at the end of the time for them")
+    @Definition("the pause times out with operations still in flight")
     @Sentence(
             about = PAUSE,
-            value = "time to pause is over; {inFlight partition} [inFlight=1?is:are] not at rest")
+            value = "the pause times out; {inFlight shard} [inFlight=1?is:are] not quiescent")
     record PauseTimedOut(int inFlight) implements Observed, ByAuthority {}
 
     @Definition("the last recovery ends, and operations are accepted again")
@@ -416,13 +423,13 @@ public sealed interface Observed extends Observation {
     record Resumed(Duration paused) implements Observed, ByAuthority {}
 
     /// @param attempt attempts count from 1
-    @Definition("an attempt enters its next phase")
+    @Definition("a recovery attempt enters its next phase")
     @Sentence(about = RECOVERY, value = "attempt {attempt} for {partition} enters {phase}")
     record PhaseEntered(PartitionId partition, RecoveryPhase phase, int attempt)
             implements Observed, ByAuthority {}
 
     /// @param inconsistent whether operations were in flight while it ran
-    @Definition("an attempt has succeeded or failed")
+    @Definition("a recovery attempt succeeds or fails")
     @Sentence(
             about = RECOVERY,
             value =
@@ -433,21 +440,21 @@ public sealed interface Observed extends Observation {
             implements Observed, ByAuthority {}
 
     @Definition(
-            "an attempt fails because it takes too long, or because its node does not answer in"
-                    + " time")
-    @Sentence(about = RECOVERY, value = "attempt {attempt} for {partition} takes too long")
+            "a recovery attempt fails because it takes too long, or because its node does not"
+                    + " respond in time")
+    @Sentence(about = RECOVERY, value = "attempt {attempt} for {partition} times out")
     record AttemptTimedOut(PartitionId partition, int attempt) implements Observed, ByAuthority {}
 
     /// @param attempt the one that was broken off
-    @Definition("an operator stops an attempt and starts another one")
+    @Definition("an operator aborts a recovery attempt and starts a new one")
     @Sentence(
             about = RECOVERY,
-            value = "attempt {attempt} for {partition} is broken off and begun anew")
+            value = "attempt {attempt} for {partition} is aborted and restarted")
     record AttemptRestarted(PartitionId partition, int attempt) implements Observed, ByAuthority {}
 
     /// @param attempt the attempt that failed
-    @Definition("another attempt will follow after a wait")
-    @Sentence(about = RECOVERY, value = "attempt {next} for {partition} follows in {backoff}")
+    @Definition("another recovery attempt is scheduled after a backoff")
+    @Sentence(about = RECOVERY, value = "attempt {next} for {partition} starts in {backoff}")
     record RetryScheduled(PartitionId partition, int attempt, Duration backoff)
             implements Observed, ByAuthority {
 
@@ -457,8 +464,8 @@ public sealed interface Observed extends Observation {
         }
     }
 
-    @Definition("a partition is left to an operator")
-    @Sentence(about = RECOVERY, value = "{partition} is left to an operator: {cause}")
+    @Definition("a shard is escalated to an operator")
+    @Sentence(about = RECOVERY, value = "{partition} is escalated to an operator: {cause}")
     record Escalated(PartitionId partition, EscalationCause cause)
             implements Observed, ByAuthority {}
 
@@ -469,15 +476,15 @@ public sealed interface Observed extends Observation {
     }
 
     /// @param depth how many are waiting, this one included
-    @Definition("a recovery is put off until there is a quorum")
+    @Definition("a recovery is deferred until there is a quorum")
     @Sentence(about = RECOVERY, value = "recovery of {partition} queued, {depth} waiting")
     record Queued(PartitionId partition, int depth) implements Observed, ByAuthority {}
 
-    @Definition("all recoveries that were put off are started")
+    @Definition("all deferred recoveries start")
     @Sentence(about = RECOVERY, value = "queue drained: {count recovery} [count=1?starts:start]")
     record Drained(int count) implements Observed, ByAuthority {}
 
-    @Definition("recoveries are put off, and no pending event could start them")
+    @Definition("recoveries are deferred, and no pending event could start them")
     @Sentence(
             about = RECOVERY,
             value =
@@ -485,7 +492,7 @@ public sealed interface Observed extends Observation {
                             + " nothing can start them]")
     record Livelock(int depth) implements Observed, ByAuthority {}
 
-    @Definition("entities change their owner")
+    @Definition("entities move to a new owner")
     @Sentence(
             about = RECOVERY,
             value = "{entities entity} [entities=1?moves:move] from {from} to {to}")
@@ -495,32 +502,33 @@ public sealed interface Observed extends Observation {
     /// a whole.
     ///
     /// @param missing how many are still out of service
-    @Definition("entities of a partition are in service again, in a partial or rolling recovery")
+    @Definition("some entities of a shard return to service during a partial or rolling recovery")
     @Sentence(
             about = RECOVERY,
             value =
-                    "{entities entity} of {partition} [entities=1?is:are] in service again,"
-                            + " {missing #} not")
+                    "{entities entity} of {partition} [entities=1?is:are] back in service, {missing"
+                            + " #} still unavailable")
     record EntitiesRestored(PartitionId partition, int entities, int missing)
             implements Observed, ByAuthority {}
 
     /// @param took from the beginning of the phase
-    @Definition("all entities that a phase of a recovery moves over the network have arrived")
+    @Definition("all entities that a recovery phase transfers over the network have arrived")
     @Sentence(
             about = RECOVERY,
             value =
-                    "{entities entity} [entities=1?has:have] arrived after {took}, {phase}"
+                    "{entities entity} [entities=1?arrives:arrive] after {took} while {phase}"
                             + " {partition}")
     record TransferCompleted(
             PartitionId partition, RecoveryPhase phase, int entities, Duration took)
             implements Observed, ByAuthority {}
 
-    @Definition("the receiver of entities has failed, and another partition gets them")
+    @Definition(
+            "entities in transfer are rerouted to another shard because their receiver has failed")
     @Sentence(
             about = RECOVERY,
             value =
-                    "{entities entity} of {partition} [entities=1?goes:go] to {to}, for {from} has"
-                            + " failed")
+                    "{entities entity} of {partition} [entities=1?is:are] rerouted to {to} because"
+                            + " {from} has failed")
     record TransferRerouted(PartitionId partition, PartitionId from, PartitionId to, int entities)
             implements Observed, ByAuthority {}
 
@@ -528,7 +536,7 @@ public sealed interface Observed extends Observation {
     ///
     /// @param rounds in how many rounds it moved entities
     /// @param moved how many
-    @Definition("the balancer ends a balancing: balanced, out of rounds, skipped or timed out")
+    @Definition("the balancer finishes a pass: balanced, out of rounds, skipped or timed out")
     @Sentence(
             about = RECOVERY,
             value = "balancing ends: {end}, {moved entity} moved in {rounds round}")
@@ -547,16 +555,15 @@ public sealed interface Observed extends Observation {
     }
 
     /// @param latency from the arrival of the operation
-    @Definition("a partition has completed an operation")
+    @Definition("a shard completes an operation")
     record OperationCompleted(PartitionId partition, Duration latency)
             implements Observed, Traffic {}
 
-    @Definition(
-            "a partition refuses an operation, because it is paused or its workers are overloaded")
+    @Definition("a shard rejects an operation because it is paused or its workers are overloaded")
     record OperationRejected(PartitionId partition) implements Observed {}
 
     /// @param waited since it asked first
-    @Definition("a partition serves a client that it had refused")
+    @Definition("a shard serves a client that it rejected earlier")
     record RetryAdmitted(PartitionId partition, Duration waited) implements Observed {}
 
     @Definition(
@@ -566,47 +573,50 @@ public sealed interface Observed extends Observation {
 
     /// @param healthy partitions that are believed to be healthy; `suspected` and `failed` likewise
     /// @param queued recoveries that are put off
-    @Definition("a poll finds other numbers than the one before")
+    @Definition("a health poll returns different counts from the previous poll")
     @Sentence(
             about = ALERT,
             value = "health is {level}: {healthy} healthy, {suspected} suspected, {failed} failed")
     record HealthSampled(HealthLevel level, int healthy, int suspected, int failed, int queued)
             implements Observed {}
 
-    @Definition("a poll finds that a limit is exceeded")
+    @Definition("a health poll finds that a limit is exceeded")
     record AlertFired(AlertRule rule) implements Observed {}
 
     /// @param reading the value and its limit, for people
-    @Definition("a limit was exceeded at enough polls in a row for an alert")
+    @Definition("an alert is raised because a limit was exceeded in enough consecutive polls")
     @Sentence(about = ALERT, value = "alert: {rule}, {reading}")
     record AlertRaised(AlertRule rule, String reading) implements Observed {}
 
     /// @param polls at how many polls it was exceeded
-    @Definition("a limit was kept at enough polls in a row for the alert to end")
-    @Sentence(about = ALERT, value = "alert is over: {rule}, at {polls poll}")
+    @Definition("an alert is cleared because its limit was met in enough consecutive polls")
+    @Sentence(about = ALERT, value = "alert cleared: {rule}, exceeded in {polls poll}")
     record AlertCleared(AlertRule rule, int polls) implements Observed {}
 
     /// A partition came back, and one that depends on it, or it itself, was asked to join again.
     ///
     /// @param root who came back
     /// @param level how many steps from there the dependence is away
-    @Definition(
-            "a partition is asked to join again, because it, or one on which it depends, came back")
-    @Sentence(about = RECOVERY, value = "{partition} is asked to join again[level? after {root}]")
+    @Definition("a shard is asked to rejoin because it, or a shard that it depends on, came back")
+    @Sentence(
+            about = RECOVERY,
+            value = "{partition} is asked to rejoin[level? because {root} came back]")
     record RejoinAsked(PartitionId root, PartitionId partition, int level) implements Observed {}
 
     /// @param since how long ago
-    @Definition("a partition is not asked to join again, because it was asked a short while ago")
-    @Sentence(about = RECOVERY, value = "{partition} was asked to join {since} ago, not again")
+    @Definition("a shard is not asked to rejoin because it was asked recently")
+    @Sentence(
+            about = RECOVERY,
+            value = "{partition} is not asked to rejoin: it was already asked {since} ago")
     record RejoinSkipped(PartitionId root, PartitionId partition, Duration since)
             implements Observed {}
 
-    @Definition("a partition has joined again")
-    @Sentence(about = RECOVERY, value = "{partition} has joined again after {took}")
+    @Definition("a shard rejoins")
+    @Sentence(about = RECOVERY, value = "{partition} rejoins after {took}")
     record Rejoined(PartitionId partition, Duration took) implements Observed {}
 
-    @Definition("a partition has not joined again in time")
-    @Sentence(about = RECOVERY, value = "{partition} has not joined again in time")
+    @Definition("a shard fails to rejoin in time")
+    @Sentence(about = RECOVERY, value = "{partition} fails to rejoin in time")
     record RejoinTimedOut(PartitionId partition) implements Observed {}
 
     /// @param listener listeners count from 0 in the order of their subscriptions
@@ -615,24 +625,24 @@ public sealed interface Observed extends Observation {
     @Sentence(about = OTHER, value = "listener {listener} failed: {failure}")
     record ListenerFailed(int listener, String failure) implements Observed {}
 
-    @Definition("at the start, once for each handler")
+    @Definition("the initial placement of a handler; recorded once per handler at the start")
     record HandlerPlaced(String handler, NodeId node) implements Observed {}
 
-    @Definition("in truth, two handlers can no longer exchange messages")
-    @Sentence(about = TRUTH, value = "handlers {one} and {other} cannot talk to each other")
+    @Definition("two handlers can no longer exchange messages (ground truth)")
+    @Sentence(about = TRUTH, value = "handlers {one} and {other} cannot reach each other")
     record HandlersParted(String one, String other) implements Observed {}
 
-    @Definition("in truth, two handlers can exchange messages again")
-    @Sentence(about = TRUTH, value = "handlers {one} and {other} can talk again")
+    @Definition("two handlers can exchange messages again (ground truth)")
+    @Sentence(about = TRUTH, value = "handlers {one} and {other} can reach each other again")
     record HandlersMet(String one, String other) implements Observed {}
 
     /// A controller acts on what it believes from now on. The controller is the actor.
     ///
     /// @param term terms count up, so the mandate of a later one is the valid one
     @Definition(
-            "a controller begins to act on its beliefs; not observed of the coordinator, which does"
-                    + " so from the start")
-    @Sentence(about = QUORUM, value = "{controller} holds the mandate of term {term}")
+            "a controller takes charge and starts acting on its view; not recorded for the"
+                    + " coordinator, which is in charge from the start")
+    @Sentence(about = QUORUM, value = "{controller} takes charge in term {term}")
     record MandateTaken(String controller, long term) implements Observed, ByAuthority {}
 
     /// An observation of your own: the door for kinds that are not part of this program.

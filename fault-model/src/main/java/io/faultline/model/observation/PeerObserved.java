@@ -17,27 +17,27 @@ public sealed interface PeerObserved extends OfPart {
 
     /// @param active how many peers it still hears from, itself included
     /// @param needed how many it takes
-    @Definition("a peer finds others in trouble, or is told of it")
+    @Definition("a peer detects a problem with other peers, or is notified of one")
     @Sentence(
             about = RECOVERY,
             value =
-                    "incident {number} of {peer}: {trouble} of {nodes}; {active} left, {needed}"
-                            + " needed")
+                    "incident {number} at {peer}: {trouble} involving {nodes}; {active} left,"
+                            + " {needed} needed")
     record IncidentFound(
             NodeId peer, long number, Trouble trouble, List<NodeId> nodes, int active, int needed)
             implements PeerObserved {}
 
     /// What a peer takes to be wrong with others.
     enum Trouble {
-        @Definition("they are on another side of a split network")
+        @Definition("the other peers are on another side of a network split")
         NETWORK_SPLIT,
-        @Definition("they cheat")
+        @Definition("the other peers cheat")
         CHEATING,
-        @Definition("they have crashed")
+        @Definition("the other peers have crashed")
         CRASH,
-        @Definition("messages get lost")
+        @Definition("messages are being lost")
         MESSAGE_LOSS,
-        @Definition("they are too slow")
+        @Definition("the other peers are too slow")
         SLOWNESS
     }
 
@@ -58,52 +58,52 @@ public sealed interface PeerObserved extends OfPart {
     }
 
     /// @param attempt counts what it has tried, from 1
-    @Definition("a peer begins to do something about it")
-    @Sentence(about = RECOVERY, value = "incident {number} of {peer}, attempt {attempt}: {remedy}")
+    @Definition("a peer starts applying a remedy to an incident")
+    @Sentence(about = RECOVERY, value = "incident {number} at {peer}, attempt {attempt}: {remedy}")
     record RemedyChosen(NodeId peer, long number, Remedy remedy, int attempt)
             implements PeerObserved {}
 
-    @Definition("that did not help")
-    @Sentence(about = RECOVERY, value = "incident {number} of {peer}: {remedy} did not help")
+    @Definition("a remedy fails to resolve an incident")
+    @Sentence(about = RECOVERY, value = "incident {number} at {peer}: {remedy} failed")
     record RemedyFailed(NodeId peer, long number, Remedy remedy) implements PeerObserved {}
 
     /// @param remedy what has helped
     /// @param took since it was found
-    @Definition("a peer sees that a remedy has helped")
+    @Definition("a peer sees that a remedy has resolved an incident")
     @Sentence(
             about = RECOVERY,
-            value = "incident {number} of {peer} is over after {took}, by {remedy}")
+            value = "incident {number} at {peer} is resolved by {remedy} after {took}")
     record IncidentSolved(NodeId peer, long number, Remedy remedy, Duration took)
             implements PeerObserved {}
 
-    @Definition("a peer does nothing about an incident any more")
-    @Sentence(about = RECOVERY, value = "incident {number} of {peer} is given up")
+    @Definition("a peer stops trying to resolve an incident")
+    @Sentence(about = RECOVERY, value = "{peer} gives up on incident {number}")
     record IncidentGivenUp(NodeId peer, long number) implements PeerObserved {}
 
     /// @param left how many still take part, itself included
     /// @param needed how many of those are a quorum
-    @Definition("a peer goes on without others")
-    @Sentence(about = QUORUM, value = "{peer} goes on without {nodes}, as one of {left}")
+    @Definition("a peer excludes other peers and continues without them")
+    @Sentence(about = QUORUM, value = "{peer} excludes {nodes}, leaving {left peer}")
     record PeersExcluded(NodeId peer, List<NodeId> nodes, Remedy remedy, int left, int needed)
             implements PeerObserved {}
 
-    @Definition("a peer hears again from others that it went on without")
-    @Sentence(about = QUORUM, value = "{peer} hears again from {nodes}")
+    @Definition("a peer hears again from peers that it had excluded")
+    @Sentence(about = QUORUM, value = "{peer} hears from {nodes} again")
     record PeersReadmitted(NodeId peer, List<NodeId> nodes) implements PeerObserved {}
 
     /// @param count how many they are, itself included
-    @Definition("a peer learns that others take part, or that they have left")
+    @Definition("a peer learns that other peers have joined or left")
     record PeersKnown(NodeId peer, int count, List<NodeId> nodes) implements PeerObserved {}
 
     /// @param strikes how often it has, as far as that still counts
-    @Definition("a peer notes that another one cheats")
-    @Sentence(about = QUORUM, value = "{peer} knows that {accused} has cheated, {strikes time}")
+    @Definition("a peer records that another peer has cheated")
+    @Sentence(about = QUORUM, value = "{peer} has caught {accused} cheating {strikes time}")
     record PeerStruck(NodeId peer, NodeId accused, int strikes) implements PeerObserved {}
 
     /// @param from whose log it is
     /// @param operations how many are in it
     /// @param compared how many logs there were, its own included
-    @Definition("a peer has compared its log with those of others, and goes on with one of them")
+    @Definition("a peer compares its log with the logs of other peers and adopts one of them")
     @Sentence(
             about = QUORUM,
             value = "{peer} chooses the log of {from}, with {operations operation}")
@@ -113,10 +113,10 @@ public sealed interface PeerObserved extends OfPart {
     /// @param missed how many it did not have
     /// @param sent how much was sent: operations, or entries of the state
     /// @param took since it began to ask
-    @Definition("a peer has all operations that another has sent it")
+    @Definition("a peer has caught up: it has all operations that another peer sent")
     @Sentence(
             about = RECOVERY,
-            value = "{peer} has {missed operation} from {from} after {took}, by {by}")
+            value = "{peer} catches up on {missed operation} from {from} after {took}, using {by}")
     record LogCaughtUp(NodeId peer, NodeId from, CatchUpBy by, int missed, int sent, Duration took)
             implements PeerObserved {}
 
@@ -134,8 +134,8 @@ public sealed interface PeerObserved extends OfPart {
     /// @param epoch in which that was
     /// @param first the number of the first one in the log
     /// @param last the number of the last one
-    @Definition("a peer takes operations back")
-    @Sentence(about = RECOVERY, value = "{peer} takes back {count operation} of {by}")
+    @Definition("a peer discards operations from its log")
+    @Sentence(about = RECOVERY, value = "{peer} discards {count operation} added by {by}")
     record OperationsDiscarded(NodeId peer, NodeId by, long epoch, int first, int last)
             implements PeerObserved {
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 /// What is observed of machines whose failure is foreseen.
 public sealed interface PredictionObserved extends OfPart {
 
-    @Definition("a node has measured its machine, which a predictor judges by that")
+    @Definition("a node reports measurements of its machine, which the failure predictor evaluates")
     record MachineMeasured(
             NodeId node,
             Duration disk,
@@ -26,20 +26,20 @@ public sealed interface PredictionObserved extends OfPart {
 
     /// The machine of a node is taken to be about to fail. The node moves to another one, and
     /// refuses operations until it is there.
-    @Definition("a node begins to leave its machine, whose failure is foreseen")
+    @Definition("a node starts moving off a machine that is predicted to fail")
     @Sentence(
             about = RECOVERY,
-            value = "{node} leaves its machine, which is about to fail by all signs")
+            value = "{node} starts moving off its machine, which is predicted to fail")
     record MoveBegun(NodeId node) implements PredictionObserved {}
 
-    @Definition("a node runs on another machine")
+    @Definition("a node finishes moving to another machine")
     @Sentence(about = RECOVERY, value = "{node} runs on another machine after {took}")
     record MoveFinished(NodeId node, Duration took) implements PredictionObserved {}
 
-    @Definition("a machine fails that its node has left")
-    @Sentence(about = TRUTH, value = "the machine fails that {node} has left")
+    @Definition("a machine fails after its node has moved off it")
+    @Sentence(about = TRUTH, value = "the machine that {node} moved off fails")
     record FailureAvoided(NodeId node) implements PredictionObserved {}
 
-    @Definition("a machine fails, and its node is still there")
+    @Definition("a machine fails while its node is still on it")
     record FailureMissed(NodeId node) implements PredictionObserved {}
 }

@@ -9,18 +9,17 @@ import io.faultline.model.observation.Observed.OfPart;
 public sealed interface ProgramObserved extends OfPart {
 
     /// @param start how often it has, the first time being 1
-    @Definition("a program starts; `start` counts how often")
-    @Sentence(about = TRUTH, value = "starts[start=1?:, for the {start}. time]")
+    @Definition("a program starts; `start` numbers its starts, from 1")
+    @Sentence(about = TRUTH, value = "[start=1?starts:restarts (start {start})]")
     record ProgramStarted(int start) implements ProgramObserved {}
 
     /// @param code its exit code
-    @Definition("a program ends by itself, with exit code `code`")
-    @Sentence(about = TRUTH, value = "ends by itself, with exit code {code}")
+    @Definition("a program exits on its own with exit code `code`")
+    @Sentence(about = TRUTH, value = "exits with code {code}")
     record ProgramExited(int code) implements ProgramObserved {}
 
     /// @param error whether it was to the output for errors
-    @Definition(
-            "a program has printed the line `line`; `error` says whether to its output for errors")
+    @Definition("a program prints `line`; `error` is true if it went to standard error")
     record Printed(String line, boolean error) implements ProgramObserved {
 
         @Override
@@ -32,47 +31,49 @@ public sealed interface ProgramObserved extends OfPart {
     /// @param thread its name
     /// @param why what it waits for or does, and where, for people
     @Definition(
-            "a thread of a program has not got on for ten seconds; `why` says what it waits for")
-    @Sentence(about = TRUTH, value = "does not get on: thread '{thread}' {why}")
+            "a thread of a program has made no progress for ten seconds; `why` describes what it is"
+                    + " waiting for")
+    @Sentence(about = TRUTH, value = "is stalled: thread '{thread}' {why}")
     record ThreadStuck(String thread, String why) implements ProgramObserved {}
 
-    @Definition("a thread that was stuck has got on, or is over")
-    @Sentence(about = TRUTH, value = "gets on again with thread '{thread}'")
+    @Definition("a stalled thread makes progress again or terminates")
+    @Sentence(about = TRUTH, value = "is no longer stalled in thread '{thread}'")
     record ThreadFreed(String thread) implements ProgramObserved {}
 
     @Definition(
-            "thread `thread` of a program has not caught `exception`, whose stack trace is `stack`")
+            "thread `thread` of a program throws the uncaught exception `exception`; `stack` is its"
+                    + " stack trace")
     @Sentence(about = TRUTH, value = "has an uncaught exception in thread '{thread}': {exception}")
     record UncaughtException(String thread, String exception, String stack)
             implements ProgramObserved {}
 
     @Definition(
-            "an `assert` statement has failed in thread `thread` of a program, or the thread has"
-                    + " not caught an `AssertionError`; `stack` is the stack trace of `exception`")
+            "an `assert` statement fails in thread `thread` of a program, or the thread throws an"
+                    + " uncaught `AssertionError`; `stack` is the stack trace of `exception`")
     @Sentence(about = TRUTH, value = "fails an assertion in thread '{thread}': {exception}")
     record AssertionFailed(String thread, String exception, String stack)
             implements ProgramObserved {}
 
     @Definition(
-            "the threads `threads` of a program wait for each other's locks without a timeout;"
-                    + " `stacks` has their stack traces")
-    @Sentence(about = TRUTH, value = "has a lock cycle between the threads {threads}")
+            "the threads `threads` of a program deadlock: they wait for each other's locks without"
+                    + " a timeout; `stacks` holds their stack traces")
+    @Sentence(about = TRUTH, value = "has a deadlock between threads {threads}")
     record ThreadDeadlock(String threads, String stacks) implements ProgramObserved {}
 
     @Definition(
-            "no thread of a program can ever run again: each waits for another one, without a"
-                    + " timeout; `why` says where")
+            "no thread of a program can ever run again: each waits for another thread without a"
+                    + " timeout; `why` describes where")
     @Sentence(about = TRUTH, value = "hangs: no thread can run again, and {why}")
     record ProgramHung(String why) implements ProgramObserved {}
 
-    @Definition("the Antithesis SDK of a program has written the line of JSON `line`")
+    @Definition("the Antithesis SDK in a program writes the JSON line `line`")
     record AntithesisOutput(String line) implements ProgramObserved {}
 
-    @Definition("a program accepts connections to `port` from now on")
+    @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")
     record PortOpened(int port) implements ProgramObserved {}
 
-    @Definition("connections to `port` are accepted no longer")
-    @Sentence(about = TRUTH, value = "listens on port {port} no longer")
+    @Definition("a program stops accepting connections on `port`")
+    @Sentence(about = TRUTH, value = "stops listening on port {port}")
     record PortClosed(int port) implements ProgramObserved {}
 }

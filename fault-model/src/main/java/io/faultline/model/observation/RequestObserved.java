@@ -17,13 +17,13 @@ public sealed interface RequestObserved extends OfPart {
     /// @param number which of the requests to its partition this was, from 1
     /// @param latency since the client wanted to ask first, whether or not it could then
     /// @param attempts how often it has asked
-    @Definition("a client has its answer in time")
+    @Definition("a client receives its response in time")
     record RequestAnswered(PartitionId partition, long number, Duration latency, int attempts)
             implements RequestObserved {}
 
     /// @param number as for an answer
     /// @param after since it wanted to ask first
-    @Definition("a client gives up")
+    @Definition("a client gives up on a request")
     record RequestFailed(
             PartitionId partition, long number, Duration after, int attempts, FailureCause cause)
             implements RequestObserved {}
@@ -43,7 +43,7 @@ public sealed interface RequestObserved extends OfPart {
     }
 
     /// @param attempt 2 for the first repetition
-    @Definition("a client asks again")
+    @Definition("a client sends a request again")
     record RequestRepeated(PartitionId partition, int attempt, RepeatCause cause)
             implements RequestObserved {}
 
@@ -58,14 +58,14 @@ public sealed interface RequestObserved extends OfPart {
     }
 
     /// @param latency since that attempt was sent
-    @Definition("an answer comes after the time-out of its client")
+    @Definition("a response arrives after the client has timed out")
     record AnswerUnwanted(PartitionId partition, Duration latency) implements RequestObserved {}
 
     /// @param clients beside which node they are
-    @Definition("the circuit breaker of clients opens, lets requests through on trial, or closes")
+    @Definition("a client circuit breaker opens, half-opens or closes")
     @Sentence(
             about = STATUS,
-            value = "the circuit breaker from clients at {clients} to {partition} {does}")
+            value = "the circuit breaker between clients at {clients} and {partition} {does}")
     record BreakerChanged(PartitionId partition, NodeId clients, BreakerState from, BreakerState to)
             implements RequestObserved {
 
@@ -73,7 +73,7 @@ public sealed interface RequestObserved extends OfPart {
         String does() {
             return switch (to) {
                 case OPEN -> "opens";
-                case HALF_OPEN -> "lets requests through on trial";
+                case HALF_OPEN -> "half-opens";
                 case CLOSED -> "closes";
             };
         }
@@ -89,7 +89,7 @@ public sealed interface RequestObserved extends OfPart {
         HALF_OPEN
     }
 
-    @Definition("a server drops or refuses a request")
+    @Definition("a server drops or rejects a request")
     record RequestShed(PartitionId partition, ShedCause cause) implements RequestObserved {}
 
     /// Why a server does not do what a client asks for.

@@ -18,24 +18,27 @@ public sealed interface SocketObserved extends OfPart {
     ///
     /// @param delay how long they took, on average
     @Definition(
-            "at the end of a second in which segments or datagrams of programs arrived, once for"
-                    + " each kind and pair of nodes")
+            "TCP segments or datagrams of programs have arrived; recorded at the end of each second"
+                    + " with traffic, once per message kind and pair of nodes")
     record MessagesArrived(MessageKind message, NodeId from, NodeId to, int count, Duration delay)
             implements SocketObserved, Traffic {}
 
     /// @param port the one of the two that was connected to
-    @Definition("a program finds a TCP connection to another node refused, reset or timed out")
-    @Sentence(about = STATUS, value = "{node} has no connection to {peer} (port {port}): {why}")
+    @Definition("a program's TCP connection to another node is refused, is reset or times out")
+    @Sentence(
+            about = STATUS,
+            value = "the connection from {node} to {peer} (port {port}) fails: {why}")
     record ConnectionFailed(NodeId node, NodeId peer, int port, Failure why)
             implements SocketObserved {}
 
     /// @param port the one of the two that was connected to
     @Definition(
-            "a program has received data of this `size` from another node over one TCP connection,"
-                    + " and sent nothing there meanwhile: so much of a file or a snapshot has"
-                    + " arrived. Only sizes are observed that a fault waits for, or that are"
-                    + " expected")
-    @Sentence(about = STATUS, value = "{to} has received {size} in a row from {from} (port {port})")
+            "a program has received `size` of data from another node over one TCP connection"
+                    + " without sending anything back, as when a file or snapshot is transferred."
+                    + " Recorded only for sizes that a fault waits for or an expectation names")
+    @Sentence(
+            about = STATUS,
+            value = "{to} has received {size} from {from} (port {port}) without replying")
     record BytesReceived(NodeId from, NodeId to, int port, Bytes size) implements SocketObserved {}
 
     /// Why a connection is of no use.

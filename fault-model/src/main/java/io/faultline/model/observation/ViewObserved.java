@@ -16,39 +16,38 @@ public sealed interface ViewObserved extends OfPart {
     /// @param members how many it has
     /// @param left who is in it no longer
     /// @param joined who is new in it, or has started anew
-    @Definition("a member goes by another view; says who has left and who has joined")
+    @Definition("a member installs a new view; lists the members that left and joined")
     record ViewInstalled(
             NodeId node, long view, int members, List<NodeId> left, List<NodeId> joined)
             implements ViewObserved {}
 
-    @Definition("the view of a member has not changed for long enough")
+    @Definition("a member's view has stayed unchanged long enough to count as stable")
     record ViewStable(NodeId node, long view) implements ViewObserved {}
 
-    @Definition("a member has no answer from another one that it watches")
-    @Sentence(about = STATUS, value = "{node} has no answer from {member}, and accuses it")
+    @Definition("a member gets no response from a member that it monitors")
+    @Sentence(about = STATUS, value = "{node} gets no response from {member} and accuses it")
     record MemberAccused(NodeId node, NodeId member) implements ViewObserved {}
 
-    @Definition("a member contradicts another one that has accused it")
-    @Sentence(about = STATUS, value = "{node} contradicts {by}, which accused it")
+    @Definition("a member rebuts an accusation by another member")
+    @Sentence(about = STATUS, value = "{node} rebuts the accusation by {by}")
     record AccusationRebutted(NodeId node, NodeId by) implements ViewObserved {}
 
     /// @param units how many things
-    @Definition("a member hears what runs on the node of another, or says so of its own")
+    @Definition(
+            "a member learns what runs on another member's node, or announces what runs on its own")
     record ProcessRegistered(NodeId node, NodeId process, int units) implements ViewObserved {}
 
-    @Definition("a member forgets what ran on a node that has left the view")
+    @Definition("a member removes its record of what ran on a node that has left the view")
     record ProcessUnregistered(NodeId node, NodeId process) implements ViewObserved {}
 
     /// @param number counts its broadcasts
     /// @param units how many things run anywhere
-    @Definition("a leader tells all members what runs where")
-    @Sentence(
-            about = QUORUM,
-            value = "{node} tells all others what runs where: {units entry}, broadcast {number}")
+    @Definition("a leader broadcasts the topology (what runs on which node) to all members")
+    @Sentence(about = QUORUM, value = "{node} sends topology broadcast {number} with {units entry}")
     record TopologyBroadcast(NodeId node, long number, int units) implements ViewObserved {}
 
-    @Definition("a broadcast arrives after a gap, a second time or late")
-    @Sentence(about = QUORUM, value = "broadcast {number} of {from} reaches {node} {how}")
+    @Definition("a topology broadcast arrives after a gap, as a duplicate, or late")
+    @Sentence(about = QUORUM, value = "broadcast {number} from {from} reaches {node} {how}")
     record TopologyFlawed(NodeId node, NodeId from, long number, Flaw flaw)
             implements ViewObserved {
 
@@ -56,7 +55,7 @@ public sealed interface ViewObserved extends OfPart {
         String how() {
             return switch (flaw) {
                 case GAP -> "after a gap";
-                case REPEATED -> "a second time, or too late to count";
+                case REPEATED -> "as a duplicate or after a newer one";
                 case LATE -> "late";
             };
         }
@@ -79,8 +78,8 @@ public sealed interface ViewObserved extends OfPart {
     /// @param view the number of the view in which it asked
     /// @param votes how many votes counted
     @Definition(
-            "a proposal is approved, rejected, aborted, timed out; or, once approved, done or"
-                    + " outdated")
+            "a proposal is approved, rejected, aborted or timed out; an approved proposal is later"
+                    + " done or outdated")
     @Sentence(about = QUORUM, value = "proposal {number} of {node} in view {view} is {outcome}")
     record ProposalDecided(NodeId node, long number, long view, Outcome outcome, int votes)
             implements ViewObserved {}

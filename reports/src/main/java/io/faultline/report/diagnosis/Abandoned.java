@@ -18,10 +18,9 @@ import java.util.TreeMap;
 /// Partitions are down when the run ends, and the system has nothing that would notice it: no
 /// detector, no barrier, no synchronisation, no members that listen to each other.
 @Definition(
-        "partitions are down at the end, and nothing would notice\n"
-            + "partitions are down when the run ends, and the system has nothing that would notice:"
-            + " no detector, barrier or ghosts, no script, and no members that listen to each"
-            + " other")
+        "shards are down at the end of the run, and nothing would detect it\n"
+            + "shards are down when the run ends, and the system has no mechanism that would detect"
+            + " it: no detector, barrier, ghosts or script, and no members that monitor each other")
 public record Abandoned() implements Diagnosis, OfTruth {
 
     @Override
@@ -51,7 +50,9 @@ public record Abandoned() implements Diagnosis, OfTruth {
 
         @Override
         public List<Fact> facts() {
-            return down.stream().map(entry -> new Fact(entry, "it goes down for good")).toList();
+            return down.stream()
+                    .map(entry -> new Fact(entry, "the shard goes down permanently"))
+                    .toList();
         }
     }
 
@@ -74,7 +75,7 @@ public record Abandoned() implements Diagnosis, OfTruth {
                         first.index(),
                         Ranks.inWords(left.keySet())
                                 + (left.size() == 1 ? " is" : " are")
-                                + " down at the end, and nothing would notice",
+                                + " down at the end of the run, and nothing would detect it",
                         new Left(down)));
     }
 

@@ -120,12 +120,12 @@ final class AbstractState {
             return Stream.of(
                             status == PartitionStatus.FAILED ? "failed" : "",
                             down ? "down" : "",
-                            queued ? "put off" : "",
-                            escalated == null ? "" : "left to an operator",
-                            underWay && phase == null ? "to be recovered" : "",
+                            queued ? "deferred" : "",
+                            escalated == null ? "" : "escalated to an operator",
+                            underWay && phase == null ? "recovery pending" : "",
                             phase == null ? "" : Kind.name(phase),
                             attempt == 0 ? "" : "attempt " + attempt,
-                            toBeRetried ? "to be retried" : "")
+                            toBeRetried ? "retry pending" : "")
                     .filter(word -> !word.isEmpty())
                     .collect(Collectors.joining(", "));
         }
@@ -312,8 +312,8 @@ final class AbstractState {
                 counts.entrySet().stream()
                         .map(entry -> entry.getValue() + " × " + entry.getKey())
                         .collect(Collectors.joining("; "));
-        return (words.isEmpty() ? "all well" : words)
-                + (quorumBelieved ? "" : "; no quorum believed")
+        return (words.isEmpty() ? "all healthy" : words)
+                + (quorumBelieved ? "" : "; controller sees no quorum")
                 + (paused ? "; paused" : "");
     }
 

@@ -85,13 +85,13 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         public List<String> inShort(Trace trace) {
             var lines = new ArrayList<String>();
             lines.add(
-                    "%s (attempts, phases and restarts), %s among them, and %s in the meantime"
+                    "%s (attempts, phases and restarts), including %s, and %s in the same period"
                             .formatted(
-                                    Quantity.count(activities, "activity"),
+                                    Quantity.count(activities, "recovery step"),
                                     Quantity.count(attempts, "attempt"),
                                     Quantity.count(failures.size(), "failure")));
             if (!ailing.isEmpty()) {
-                lines.add("not counted, since a fault keeps them out: " + Ranks.inWords(ailing));
+                lines.add("not counted because a fault keeps them down: " + Ranks.inWords(ailing));
             }
             return lines;
         }
@@ -100,9 +100,11 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
             facts.add(
-                    new Fact(from, "the first of " + Quantity.count(activities) + " things done"));
-            failures.forEach(entry -> facts.add(new Fact(entry, "a partition fails")));
-            facts.add(new Fact(to, "the last of them"));
+                    new Fact(
+                            from,
+                            "the first of " + Quantity.count(activities) + " recovery steps"));
+            failures.forEach(entry -> facts.add(new Fact(entry, "a shard fails")));
+            facts.add(new Fact(to, "the last recovery step"));
             return facts;
         }
     }
@@ -232,12 +234,12 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
                         isOver ? to : stretch.end(),
                         failures.isEmpty() ? before.entry() + 1 : failures.getFirst(),
                         isEndless
-                                ? "recovery is retried without end: %s in %s, %s, and no lasting success"
+                                ? "recovery is retried endlessly: %s in %s, %s, and no lasting success"
                                         .formatted(
                                                 Quantity.count(attempts, "attempt"),
                                                 Quantity.time(to.since(from).toNanos()),
                                                 Quantity.count(timeouts, "timeout"))
-                                : "recovery went on without lasting success: %s attempts, phases and restarts in %s; the limits are %s and %s"
+                                : "recovery continued without lasting success: %s attempts, phases and restarts in %s; the limits are %s and %s"
                                         .formatted(
                                                 Quantity.count(activities),
                                                 Quantity.time(to.since(from).toNanos()),

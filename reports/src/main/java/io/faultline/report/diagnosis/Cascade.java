@@ -56,13 +56,14 @@ import java.util.function.Predicate;
 /// "A failure that grows over time as a result of positive feedback" is that of Beyer et al., *Site
 /// Reliability Engineering* (2016), chapter 22.
 @Definition(
-        "failures lead to failures, or loss of service, of partitions that no fault concerns\n"
-            + "damage led to damage (depth 2), or at least two partitions failed and there is at"
-            + " least as much damage as there are faults (R ≥ 1). Damage is a partition that no"
-            + " fault concerns and that fails, or is out of service for longer than `expect.slo`."
-            + " The chain of causes says which damage led to which. Silence and refusals have no"
-            + " cause in the trace; for them, the last action of a recovery on the partition within"
-            + " the last B counts (pause, resume, a phase that moves entities, transfer)")
+        "failures cause further failures or outages in shards that no fault targets\n"
+            + "damage caused further damage (depth 2), or at least two shards failed and there are"
+            + " at least as many cases of damage as faults (R ≥ 1). A shard is damaged if no fault"
+            + " targets it and it fails or is out of service for longer than `expect.slo`. The"
+            + " causal chain shows which damage caused which. Silence and rejections have no cause"
+            + " in the trace, so they are attributed to the last recovery action on the shard"
+            + " within the preceding B (a pause, a resume, a phase that moves entities, or a"
+            + " transfer)")
 public record Cascade() implements Diagnosis {
 
     private static final int LEAST_DEPTH = 2;
@@ -129,10 +130,10 @@ public record Cascade() implements Diagnosis {
         @Override
         public List<String> inShort(Trace trace) {
             return List.of(
-                    "faults concerned " + Ranks.inWords(targets),
+                    "faults targeted " + Ranks.inWords(targets),
                     "damage: "
                             + Quantity.count(damage.size(), "failure")
-                            + " of others, the deepest at depth "
+                            + " of other shards, maximum depth "
                             + depth());
         }
 
@@ -144,7 +145,7 @@ public record Cascade() implements Diagnosis {
                 facts.add(
                         new Fact(
                                 piece.entry,
-                                "damage at depth %s, %s, which entry %s led to by way of %s"
+                                "damage at depth %s: %s, caused by entry %s via %s"
                                         .formatted(
                                                 piece.depth,
                                                 piece.partition
@@ -153,7 +154,7 @@ public record Cascade() implements Diagnosis {
                                                                 : " loses service"),
                                                 Quantity.count(piece.by),
                                                 piece.through == piece.entry
-                                                        ? "its own causes"
+                                                        ? "its direct causal chain"
                                                         : "entry "
                                                                 + Quantity.count(piece.through))));
             }
@@ -510,14 +511,15 @@ public record Cascade() implements Diagnosis {
                 first.index(),
                 String.format(
                         Locale.ROOT,
-                        "%s on %s without a fault; for each fault %.2f (R), depth %d, breadth %d%s",
+                        "%s on %s that no fault targeted; %.2f per fault (R), depth %d, breadth"
+                                + " %d%s",
                         counted(spread),
-                        Quantity.count(hit.size(), "partition"),
+                        Quantity.count(hit.size(), "shard"),
                         spread.reproduction(),
                         spread.depth(),
                         spread.breadth(),
                         last.time().isAfter(healed)
-                                ? "; the damage grew after the last fault was over"
+                                ? "; the damage kept spreading after the last fault ended"
                                 : ""),
                 spread);
     }

@@ -50,7 +50,8 @@ public record Circumstances(
     String usualInWords() {
         return usual.equals(bound)
                 ? ""
-                : Quantity.time(usual.toNanos()) + ", without what faults leave behind; ";
+                : Quantity.time(usual.toNanos())
+                        + ", the bound without the after-effects of faults; ";
     }
 
     /// The bound for people: `B = 50.340s`.

@@ -172,7 +172,7 @@ public sealed interface Diagnosis
                 Concern.COVERAGE,
                 first.isPresent() ? Answer.HELD : Answer.INCONCLUSIVE,
                 first.map(found -> "from " + found.from() + ": " + found.sentence())
-                        .orElse("it was not found, so the run did not test it"));
+                        .orElse("not found, so the run did not test it"));
     }
 
     /// The first that was found, or if none was, the first that is suspected.

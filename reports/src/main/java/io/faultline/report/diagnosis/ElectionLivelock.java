@@ -42,12 +42,12 @@ import java.util.Set;
 /// behaviour during partial network failures*, HAOC 2021). Two leaders that follow each other are
 /// no [SplitBrain].
 @Definition(
-        "leaders are elected and lost, or elections fail, again and again\n"
-            + "after T and until the end of the run, with a majority up in truth, at least ten"
-            + " elections in a row, for longer than B, fail or give a leader that loses its"
-            + " majority within B, and no recovery succeeds. Elections that fail while a majority"
-            + " follows a leader do not count. It is over if the last leader stays for three times"
-            + " as long as it ever took until the next election")
+        "elections keep failing, or elected leaders keep being lost\n"
+            + "from T until the end of the run, while a majority is actually up, no recovery"
+            + " succeeds and at least ten consecutive elections, spanning more than B, fail or"
+            + " elect a leader that loses its majority within B. Elections that fail while a"
+            + " majority follows a leader do not count. The livelock is over once the last leader"
+            + " has lasted three times the longest interval between elections")
 public record ElectionLivelock() implements Diagnosis, OfTruth {
 
     private static final int LEAST = 10;
@@ -55,7 +55,7 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
 
     @Override
     public Optional<String> grave(String subtype) {
-        return Optional.of("no leader stays");
+        return Optional.of("there is no stable leader");
     }
 
     @Override
@@ -88,14 +88,14 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
 
         @Override
         public List<Fact> facts() {
-            return elections.stream().map(entry -> new Fact(entry, "an election is over")).toList();
+            return elections.stream().map(entry -> new Fact(entry, "an election ends")).toList();
         }
 
         @Override
         public List<String> inShort(Trace trace) {
             return List.of(
                     Quantity.count(elections.size(), "election")
-                            + "; no leader had a majority for longer than "
+                            + "; no leader kept a majority for longer than "
                             + Quantity.time(longest.toNanos()));
         }
     }
@@ -222,7 +222,7 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
                         Quantity.count(elections.size(), "election")
                                 + " in "
                                 + Quantity.time(length.toNanos())
-                                + " gave no leader that stayed, although a majority was up",
+                                + " produced no stable leader, although a majority was up",
                         new Elections(elections, Duration.ofNanos(series.longest))));
     }
 }

@@ -78,7 +78,7 @@ public record Finding(
     /// What the system has come to, in a few words: `the quorum is lost for good
     /// (quorum-loss{permanent} from 1.000s on)`.
     public String inShort() {
-        var since = label() + " from " + from + " on";
+        var since = label() + " since " + from;
         return grave().map(end -> end + " (" + since + ")").orElse(since);
     }
 
@@ -91,7 +91,7 @@ public record Finding(
                 from,
                 to,
                 witness,
-                sentence + ", as " + who + " sees it",
+                sentence + ", as seen by " + who,
                 certificate);
     }
 

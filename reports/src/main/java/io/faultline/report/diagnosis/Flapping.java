@@ -25,9 +25,9 @@ import java.util.TreeMap;
 /// the partition was up, and had been since it was last believed to be healthy. A node that a fault
 /// takes out again and again does not flap; one that is up and cannot make itself heard does.
 @Definition(
-        "one partition is healthy and failed in turn\n"
-                + "a partition leaves healthy at least three times within B. Until T, only mistakes"
-                + " about a partition that is up count")
+        "a shard alternates between healthy and failed\n"
+                + "a shard leaves the healthy status at least three times within B. Before T, only"
+                + " false positives count, where the shard is actually up")
 public record Flapping() implements Diagnosis {
 
     private static final int TIMES = 3;
@@ -42,7 +42,7 @@ public record Flapping() implements Diagnosis {
         boolean wasDown = history.trace().has(PartitionDown.class);
         return wasDown && history.lastFault().entry() >= 0
                 ? Sought.only(
-                        "until %s, when the last fault was over, only in partitions that were up"
+                        "all shards after the last fault ended at %s, and only live shards before"
                                 .formatted(history.lastFault().at()))
                 : Sought.EVERYWHERE;
     }

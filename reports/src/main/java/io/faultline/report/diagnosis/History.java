@@ -101,11 +101,11 @@ public final class History {
     Sought searchedAfterFaults() {
         var from = lastFault().at();
         if (!from.isBefore(circumstances.end())) {
-            return Sought.nowhere("the last fault was over only when the run ended");
+            return Sought.nowhere("the last fault lasted until the end of the run");
         }
         return lastFault().entry() < 0 && circumstances.core().isWhole()
                 ? Sought.EVERYWHERE
-                : Sought.only("from " + from + " on, when the last fault was over" + expected());
+                : Sought.only("from the end of the last fault at " + from + expected());
     }
 
     /// All [#stretches].
@@ -116,7 +116,7 @@ public final class History {
         }
         if (stretches().isEmpty()) {
             return Sought.nowhere(
-                    "after the last fault, which was over at %s, no majority was up, or the coordinator was not"
+                    "no majority was up, or the coordinator was down, after the last fault ended at %s"
                             .formatted(from));
         }
         boolean isAll =
@@ -132,8 +132,8 @@ public final class History {
                                         .map(stretch -> stretch.from() + " to " + stretch.end())
                                         .limit(MOST_STRETCHES)
                                         .collect(Collectors.joining(", "))
-                                + (more > 0 ? " and " + Quantity.count(more, "more time") : "")
-                                + ", when no fault was left and a majority was up"
+                                + (more > 0 ? " and " + Quantity.count(more, "more period") : "")
+                                + ", when no fault was active and a majority was up"
                                 + expected());
     }
 

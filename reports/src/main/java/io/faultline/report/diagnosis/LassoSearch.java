@@ -95,13 +95,13 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
             }
             var lines = new ArrayList<String>();
             lines.add(
-                    "the same %s over and over: %s until the end of the run"
+                    "a cycle of %s repeats: %s until the end of the run"
                             .formatted(
                                     Quantity.count(cycle.size(), "state"),
-                                    Quantity.count(passes.size(), "pass")));
-            lines.add("a pass takes " + range(spans));
+                                    Quantity.count(passes.size(), "iteration")));
+            lines.add("one iteration takes " + range(spans));
             if (!ailing.isEmpty()) {
-                lines.add("not counted, since a fault keeps them out: " + Ranks.inWords(ailing));
+                lines.add("not counted because a fault keeps them down: " + Ranks.inWords(ailing));
             }
             return lines;
         }
@@ -121,7 +121,7 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
             for (int pass = 0; pass < passes.size(); pass++) {
-                facts.add(new Fact(passes.get(pass), "pass " + (pass + 1) + " begins"));
+                facts.add(new Fact(passes.get(pass), "iteration " + (pass + 1) + " begins"));
             }
             return facts;
         }
@@ -226,7 +226,7 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
                 begin.time(),
                 stretch.end(),
                 firstFailure(before.entry() + 1),
-                "the same cycle of %s happened %s in %s (%s), with %s begun and none for good"
+                "a cycle of %s repeated %s in %s (%s), with %s started and no lasting success"
                         .formatted(
                                 Quantity.count(period, "state"),
                                 Quantity.count(passes, "time"),

@@ -37,14 +37,15 @@ import java.util.stream.IntStream;
 /// Metastable failures are those of Bronson et al., *Metastable failures in distributed systems*,
 /// HotOS 2021, and Huang et al., *Metastable failures in the wild*, OSDI 2022.
 @Definition(
-        "all partitions are healthy again, but throughput stays low\n"
-            + "after T, with all partitions healthy and no recovery running, at least ten seconds"
-            + " with fewer completed operations than 90 % of the usual mean, and fewer by three"
-            + " standard deviations. Three better seconds in a row end it, and random arrivals must"
-            + " not explain it. Where clients time out: until the end of the run, so few requests"
-            + " are answered in time, and clients ask more often than they are answered at all. A"
-            + " system that works off its backlog is not metastable, however long that takes. In a"
-            + " retry storm most answers are too late, and partitions need not be believed healthy")
+        "all shards are healthy again, but throughput stays low\n"
+            + "after T, with all shards healthy and no recovery running, completed operations stay"
+            + " below 90 % of the baseline mean, and three standard deviations below that mean, for"
+            + " at least ten seconds. Three consecutive better seconds end the period, and random"
+            + " arrivals must not explain it. If clients have timeouts: the rate of timely"
+            + " responses stays that low until the end of the run, and clients send more requests"
+            + " than they get responses. A system that is working off its backlog is not"
+            + " metastable, however long that takes. In a retry storm most responses arrive too"
+            + " late, and the shards need not be considered healthy")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;
@@ -56,7 +57,8 @@ public record Metastable() implements Diagnosis {
     public Sought searched(History history) {
         var found = history.throughput();
         if (found.isEmpty()) {
-            return Sought.nowhere("too little was done before the first fault to compare with");
+            return Sought.nowhere(
+                    "too few operations completed before the first fault to give a baseline");
         }
         var sought = history.searchedStretches();
         var settled = found.get().settled();
@@ -65,7 +67,7 @@ public record Metastable() implements Diagnosis {
         if (!sought.isNowhere()
                 && found.get().windows() - found.get().firstFrom(from) < LEAST_LOW) {
             return Sought.nowhere(
-                    "it takes %s, and the run ended %s after the last fault or change of load"
+                    "the check needs %s, but the run ended %s after the last fault or load change"
                             .formatted(
                                     Quantity.time(
                                             found.get()
@@ -77,8 +79,7 @@ public record Metastable() implements Diagnosis {
         }
         return sought.isNowhere() || !from.equals(settled) || settled.equals(SimTime.ZERO)
                 ? sought
-                : Sought.only(
-                        "from " + settled + " on, when the load had changed for the last time");
+                : Sought.only("from the last load change at " + settled);
     }
 
     /// How many operations were completed, second by second or in longer windows.
@@ -103,8 +104,8 @@ public record Metastable() implements Diagnosis {
         @Override
         public List<String> details() {
             return List.of(
-                    "before, each " + each(usual) + ": " + usual.counts(),
-                    "after, each " + each(usual) + ": " + after);
+                    "operations per " + each(usual) + " before: " + usual.counts(),
+                    "operations per " + each(usual) + " after: " + after);
         }
     }
 
@@ -194,9 +195,9 @@ public record Metastable() implements Diagnosis {
         @Override
         public List<String> details() {
             return List.of(
-                    "answered in time before, each " + each(usual) + ": " + usual.counts(),
-                    "after, each " + each(usual) + ": " + after,
-                    "asked for after: " + asked + "; answered too late: " + wasted);
+                    "timely responses per " + each(usual) + " before: " + usual.counts(),
+                    "timely responses per " + each(usual) + " after: " + after,
+                    "requests sent after: " + asked + "; late responses: " + wasted);
         }
     }
 
@@ -268,16 +269,16 @@ public record Metastable() implements Diagnosis {
 
     private static String sentence(Throughput throughput, List<Integer> after, Load load) {
         int seconds = after.size() * throughput.usual().seconds();
-        return "for %s %s requests were answered in time in a second instead of %s"
+        return "for %s, clients got %s timely responses per second instead of %s"
                         .formatted(
                                 Quantity.time(Duration.ofSeconds(seconds).toNanos()),
                                 perSecond(throughput, mean(after)),
                                 perSecond(throughput, throughput.usual().mean()))
-                + "; clients asked %s times a second, and %s answers a second came too late"
+                + "; they sent %s requests per second, and %s responses per second arrived too late"
                         .formatted(aSecond(load.asked, seconds), aSecond(load.wasted, seconds))
                 + (load.rejected == 0
                         ? ""
-                        : "; circuit breakers rejected %s requests a second"
+                        : "; circuit breakers rejected %s requests per second"
                                 .formatted(aSecond(load.rejected, seconds)));
     }
 
@@ -373,7 +374,7 @@ public record Metastable() implements Diagnosis {
                 begin,
                 end,
                 witness(trace, begin),
-                "for %s all was healthy, and %s operations were completed in a second instead of %s"
+                "for %s all shards were healthy, but throughput was %s operations per second instead of %s"
                         .formatted(
                                 Quantity.time(end.since(begin).toNanos()),
                                 perSecond(throughput, mean(low)),

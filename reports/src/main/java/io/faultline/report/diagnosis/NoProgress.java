@@ -24,9 +24,10 @@ import java.util.TreeMap;
 /// run ends, or no shard is left that could run it.
 @Definition(
         "a job makes no progress until the run ends\n"
-            + "a shard returns to the same checkpoint at least three times in a row, writes no"
-            + " checkpoint afterwards, and the run ends within twice the longest time between two"
-            + " returns. Or no shard can run a job for longer than `expect.slo`, until the end")
+            + "a shard rolls back to the same checkpoint at least three times in a row, writes no"
+            + " checkpoint afterwards, and the run ends within twice the longest interval between"
+            + " two rollbacks. Also found if no shard can run a job for longer than `expect.slo`,"
+            + " until the end of the run")
 public record NoProgress() implements Diagnosis, OfTruth {
 
     private static final int RETURNS = 3;
@@ -44,7 +45,9 @@ public record NoProgress() implements Diagnosis, OfTruth {
 
         @Override
         public List<Fact> facts() {
-            return returns.stream().map(at -> new Fact(at, "its work is undone")).toList();
+            return returns.stream()
+                    .map(at -> new Fact(at, "the shard's work is rolled back"))
+                    .toList();
         }
     }
 
@@ -60,7 +63,7 @@ public record NoProgress() implements Diagnosis, OfTruth {
 
         @Override
         public List<Fact> facts() {
-            return List.of(new Fact(stranded, "no shard runs it from here on"));
+            return List.of(new Fact(stranded, "no shard runs the job after this point"));
         }
     }
 
@@ -112,7 +115,7 @@ public record NoProgress() implements Diagnosis, OfTruth {
                 first.time(),
                 end,
                 first.index(),
-                "%s %s %s times, and kept none of its work"
+                "%s %s %s times and kept none of its work"
                         .formatted(
                                 state.partition(),
                                 state.number() == 0

@@ -22,7 +22,8 @@ public record OfferedLoad(List<Level> levels) {
     public OfferedLoad {
         levels = List.copyOf(levels);
         if (levels.isEmpty() || !levels.getFirst().from.equals(SimTime.ZERO)) {
-            throw new IllegalArgumentException("the first level begins with the run: " + levels);
+            throw new IllegalArgumentException(
+                    "the first load level must begin at the start of the run; got " + levels);
         }
     }
 

@@ -23,8 +23,9 @@ import java.util.List;
 @Definition(
         "a shard is unavailable for longer than `expect.slo`\n"
             + "the data of a shard is not served for longer than `expect.slo`, whether or not a"
-            + " fault hit that shard. A pause for the recovery of others alone is a `standstill`."
-            + " Without clients it is found only if the scenario names it or changes `slo`")
+            + " fault hit that shard. If the only cause is a pause for the recovery of other"
+            + " shards, the finding is `standstill` instead. Without clients, an outage is reported"
+            + " only if the scenario names it or changes `slo`")
 public record Outage() implements Diagnosis {
 
     private static final int MOST_NAMES = 4;
@@ -89,7 +90,7 @@ public record Outage() implements Diagnosis {
                 all.getFirst().from(),
                 Collections.max(all, Comparator.comparing(LongOutage::to)).to(),
                 all.getFirst().entry(),
-                "%s unavailable for %s%s%s; slo is %s"
+                "%s unavailable for %s%s%s; the SLO is %s"
                         .formatted(
                                 shards.size() > MOST_NAMES
                                         ? Quantity.count(shards.size(), "shard") + " were"

@@ -79,7 +79,7 @@ record Parking(Trace trace, Circumstances circumstances) {
                     "no recovery is running or scheduled for "
                             + Ranks.inWords(stuck.stream().map(Stuck::partition).toList()));
             if (!ailing.isEmpty()) {
-                lines.add("not counted, since a fault keeps them out: " + Ranks.inWords(ailing));
+                lines.add("not counted because a fault keeps them down: " + Ranks.inWords(ailing));
             }
             return lines;
         }
@@ -135,7 +135,7 @@ record Parking(Trace trace, Circumstances circumstances) {
                                 ? moments.get(end - 1).entry() + 1
                                 : stretch.last() ? trace.size() : moments.getLast().entry() + 1);
         var sentence =
-                Quantity.count(certificate.stuck().size(), "partition")
+                Quantity.count(certificate.stuck().size(), "shard")
                         + " stayed failed for "
                         + Quantity.time(to.since(from).toNanos())
                         + "; a majority was up, but no recovery was running or scheduled";

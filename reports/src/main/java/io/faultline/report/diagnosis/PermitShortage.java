@@ -26,9 +26,9 @@ import java.util.Optional;
 /// Recoveries wait for a permit for longer than a partition may be out of service (`expect.slo`),
 /// and for longer than they then take themselves. Those that brakes hold back are meant to wait.
 @Definition(
-        "recoveries wait longer for a permit than they take\n"
+        "recoveries spend longer waiting for a permit than running\n"
             + "recoveries wait for a permit for longer than `expect.slo`, and for longer than they"
-            + " then take. Recoveries that brakes hold back do not count")
+            + " then run. Throttled recoveries do not count")
 public record PermitShortage() implements Diagnosis {
 
     /// A recovery that waits for a permit.
@@ -63,7 +63,7 @@ public record PermitShortage() implements Diagnosis {
         @Override
         public List<String> inShort(Trace trace) {
             return List.of(
-                    "waited: "
+                    "waited for a permit: "
                             + Ranks.inWords(
                                     waits.stream()
                                             .map(Wait::partition)
@@ -136,7 +136,7 @@ public record PermitShortage() implements Diagnosis {
                 first.from,
                 to,
                 first.entry,
-                "%s waited for a permit, for up to %s, since only %s may run at once (protocol.recovery.maxConcurrent)"
+                "%s waited up to %s for a permit because only %s may run at once (protocol.recovery.maxConcurrent)"
                         .formatted(
                                 Quantity.count(waits.size(), "recovery"),
                                 Quantity.time(longest.toNanos()),

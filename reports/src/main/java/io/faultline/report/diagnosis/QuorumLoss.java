@@ -55,13 +55,14 @@ import java.util.stream.Collectors;
 /// which it can then lead. The fault classes are those of Alquraan et al., *An analysis of
 /// network-partitioning failures in cloud systems*, OSDI 2018.
 @Definition(
-        "in truth, no majority is up and can exchange messages\n"
-            + "in truth, no strict majority of the partitions is up and can exchange messages"
-            + " pairwise; where members elect a leader, one of them with all others of the"
-            + " majority. `transient`: for at most B. `prolonged`: for longer, or until an operator"
-            + " came. `permanent`: only an operator or a new machine can end it. Without the"
-            + " partitions whose nodes were wiped and never replaced, and those that crashed for"
-            + " good while no recovery was running, there are too few for a majority")
+        "no majority is actually up and connected\n"
+            + "no strict majority of the shards is actually up and able to exchange messages"
+            + " pairwise; with leader election, it is enough that one shard can exchange messages"
+            + " with the rest of the majority. `transient`: lasts at most B. `prolonged`: lasts"
+            + " longer, or until an operator intervened. `permanent`: only an operator or a new"
+            + " machine can end it, because too few shards remain for a majority. The others are on"
+            + " nodes that were wiped and never replaced, or crashed permanently while no recovery"
+            + " was running")
 public record QuorumLoss() implements Diagnosis {
 
     private static final String TRANSIENT = "transient";
@@ -76,8 +77,8 @@ public record QuorumLoss() implements Diagnosis {
     @Override
     public Optional<String> grave(String subtype) {
         return switch (subtype) {
-            case PERMANENT -> Optional.of("the quorum is lost for good");
-            case PROLONGED -> Optional.of("there is no quorum any more");
+            case PERMANENT -> Optional.of("the quorum is permanently lost");
+            case PROLONGED -> Optional.of("there is no longer a quorum");
             default -> Optional.empty();
         };
     }
@@ -143,7 +144,7 @@ public record QuorumLoss() implements Diagnosis {
                 lines.add("wiped and never replaced: " + Ranks.inWords(wiped));
             }
             if (!crashed.isEmpty()) {
-                lines.add("crashed for good: " + Ranks.inWords(crashed));
+                lines.add("crashed permanently: " + Ranks.inWords(crashed));
             }
             return lines;
         }
@@ -159,14 +160,14 @@ public record QuorumLoss() implements Diagnosis {
             up.removeAll(out.keySet());
             var lines = new ArrayList<String>();
             lines.add(
-                    "%s of the partitions must be up and connected; from %s on, the maximum was %s"
+                    "%s of the shards must be up and connected; at the worst point, from %s, at most %s were"
                             .formatted(needed, worst.time(), least));
-            lines.add("up and in touch with the coordinator then: " + Ranks.inWords(up));
+            lines.add("up and connected to the coordinator at that time: " + Ranks.inWords(up));
             for (var cause : DownCause.values()) {
                 var those = out.keySet().stream().filter(id -> out.get(id) == cause).toList();
                 if (!those.isEmpty()) {
                     var words = Kind.name(cause).replace('-', ' ');
-                    lines.add(words + " then: " + Ranks.inWords(those));
+                    lines.add(words + " at that time: " + Ranks.inWords(those));
                 }
             }
             return lines;
@@ -179,8 +180,9 @@ public record QuorumLoss() implements Diagnosis {
         @Override
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
-            gone.forEach(entry -> facts.add(new Fact(entry, "the largest set is no majority")));
-            back.ifPresent(entry -> facts.add(new Fact(entry, "it is one again")));
+            gone.forEach(entry ->
+                    facts.add(new Fact(entry, "the largest connected set is not a majority")));
+            back.ifPresent(entry -> facts.add(new Fact(entry, "a majority is connected again")));
             return facts;
         }
     }
@@ -287,7 +289,7 @@ public record QuorumLoss() implements Diagnosis {
                 sentence(gap, to.since(first.time()))
                         + (isFinal ? outOfReach(gap) : "")
                         + (back.isEmpty() && !isFinal && !isLong
-                                ? ", and the run ended too early to tell for how long"
+                                ? ", and the run ended too early to tell how long this lasts"
                                 : ""),
                 gap);
     }
@@ -305,7 +307,7 @@ public record QuorumLoss() implements Diagnosis {
     }
 
     private static String sentence(Gap gap, Duration length) {
-        return "for %s no majority was up and connected: %s at worst, %s needed"
+        return "no majority was up and connected for %s: %s at worst, %s needed"
                 .formatted(Quantity.time(length.toNanos()), gap.least(), gap.needed());
     }
 
@@ -320,7 +322,7 @@ public record QuorumLoss() implements Diagnosis {
         if (!gap.crashed().isEmpty()) {
             reasons.add(
                     Quantity.count(gap.crashed().size())
-                            + " crashed for good, and only an operator could have restarted them");
+                            + " crashed permanently and needed an operator to restart");
         }
         return reasons.stream().map(reason -> "; " + reason).collect(Collectors.joining());
     }

@@ -39,9 +39,9 @@ import java.util.function.Consumer;
 /// Quorums that are judged by local belief are among the commonest flaws that Alquraan et al. found
 /// (*An analysis of network-partitioning failures in cloud systems*, OSDI 2018).
 @Definition(
-        "the coordinator acts without a majority, or refuses although there is one\n"
-            + "`acts`: the coordinator admits or begins recoveries while no majority is up in"
-            + " truth. `refuses`: it believes for longer than B that there is no quorum, although a"
+        "the coordinator acts without a majority, or refuses to act although there is one\n"
+            + "`acts`: the coordinator admits or starts recoveries while no majority is actually"
+            + " up. `refuses`: the coordinator sees no quorum for longer than B, although a"
             + " majority is up and can exchange messages with it")
 public record QuorumMisperception() implements Diagnosis {
 
@@ -85,7 +85,7 @@ public record QuorumMisperception() implements Diagnosis {
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
             facts.add(new Fact(gone, "there is no majority"));
-            acts.forEach(entry -> facts.add(new Fact(entry, "a recovery is admitted or begun")));
+            acts.forEach(entry -> facts.add(new Fact(entry, "a recovery is admitted or started")));
             return facts;
         }
     }
@@ -115,11 +115,9 @@ public record QuorumMisperception() implements Diagnosis {
         @Override
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
-            facts.add(
-                    new Fact(
-                            since,
-                            "a majority is up, and the controller believes that there is none"));
-            refusals.forEach(entry -> facts.add(new Fact(entry, "so a recovery is refused")));
+            facts.add(new Fact(since, "a majority is up, but the controller sees no quorum"));
+            refusals.forEach(
+                    entry -> facts.add(new Fact(entry, "a recovery is refused as a result")));
             return facts;
         }
     }
@@ -224,9 +222,9 @@ public record QuorumMisperception() implements Diagnosis {
                         first.time(),
                         trace.get(acts.getLast()).time(),
                         first.index(),
-                        "recoveries were admitted or begun "
+                        "recoveries were admitted or started "
                                 + Quantity.count(acts.size(), "time")
-                                + " although no majority was up since "
+                                + ", although no majority had been up since "
                                 + trace.get(gone.getFirst()).time(),
                         new Acts(gone.getFirst(), List.copyOf(acts))));
     }
@@ -279,7 +277,7 @@ public record QuorumMisperception() implements Diagnosis {
                             from,
                             to,
                             since,
-                            "a majority was up for %s (%s), but the controller believed that there was none"
+                            "a majority was up for %s (%s), but the controller saw no quorum"
                                     .formatted(
                                             Quantity.time(to.since(from).toNanos()),
                                             circumstances.boundInWords()),

@@ -33,13 +33,13 @@ import java.util.Optional;
 /// on Software Engineering 23(5), 1997); a budget of steps after which lack of progress counts is
 /// that of the simulators of TigerBeetle and FoundationDB.
 @Definition(
-        "recovery is possible, but is never completed\n"
-            + "after T, with a majority up in truth. `parked`: partitions have failed, no recovery"
-            + " is running, and no pending event could change that. `spinning`: the same cycle of"
-            + " abstract states three times in a row for longer than B, or max(10, 3 · attempts ·"
-            + " failed partitions) attempts, phases and restarts in W, without lasting improvement."
-            + " If `attempts` is `unlimited` or at least 1000: the run ends unwell after 10"
-            + " timeouts or 100 attempts for each failed partition")
+        "recovery is possible but never completes\n"
+            + "checked after T, while a majority is actually up. `parked`: shards have failed, no"
+            + " recovery is running, and no pending event could change that. `spinning`: the same"
+            + " cycle of abstract states repeats three times in a row, spanning more than B, or"
+            + " max(10, 3 · attempts · failed shards) attempts, phases and restarts occur within W"
+            + " without lasting improvement. If `attempts` is `unlimited` or at least 1000: the run"
+            + " ends unhealthy after 10 timeouts or 100 attempts per failed shard")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";
@@ -55,7 +55,7 @@ public record RecoveryLivelock() implements Diagnosis {
     public Optional<String> grave(String subtype) {
         return Optional.of(
                 subtype.equals(PARKED)
-                        ? "failed partitions are not recovered"
+                        ? "failed shards are not recovered"
                         : "recoveries repeat without progress");
     }
 

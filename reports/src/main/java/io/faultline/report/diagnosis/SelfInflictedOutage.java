@@ -37,11 +37,11 @@ import java.util.Optional;
 /// A member that stops itself while it is cut off, or while most partitions are out, does what it
 /// should.
 @Definition(
-        "a healthy member stops itself, and is unavailable for longer than it was before\n"
-            + "a member stops itself (refuses all operations, pauses or exits) because it was"
-            + " declared failed, saw no quorum or lost its lease, although its partitions and a"
-            + " majority are up in truth. It is then unavailable for longer than `expect.slo`, and"
-            + " for longer than it had been within the last B")
+        "a healthy member stops itself, causing a longer outage than the one it reacted to\n"
+            + "a member stops itself (rejects all operations, pauses or exits) because it was"
+            + " declared failed, saw no quorum or lost its lease, although its shards and a"
+            + " majority are actually up. The member is then unavailable for longer than"
+            + " `expect.slo`, and for longer than it had been unavailable within the preceding B")
 public record SelfInflictedOutage() implements Diagnosis, OfTruth {
 
     /// The member that stopped itself.
@@ -213,24 +213,23 @@ public record SelfInflictedOutage() implements Diagnosis, OfTruth {
                         to,
                         stop.entry.index(),
                         stopped.node()
-                                + " was healthy, and "
+                                + " was healthy but "
                                 + words(stopped.cause())
                                 + ", and was unavailable for "
                                 + Quantity.time(away.toNanos())
                                 + (stop.silence.isZero()
                                         ? ""
-                                        : "; before, it had been out for "
+                                        : "; before that, it had been unavailable for "
                                                 + Quantity.time(stop.silence.toNanos())),
                         new Away(stop.entry.index(), until)));
     }
 
     private static String words(SelfStopCause cause) {
         return switch (cause) {
-            case DECLARED_FAILED ->
-                    "stopped itself because it was told that it had been declared failed";
+            case DECLARED_FAILED -> "stopped itself on learning that it had been declared failed";
             case NO_QUORUM -> "stopped itself because it saw no quorum";
             case LEASE_OVER -> "stopped itself because it could not renew its lease";
-            case CHECKS_FAILED -> "was killed because it did not answer health checks in time";
+            case CHECKS_FAILED -> "was killed because it did not respond to health checks in time";
         };
     }
 }

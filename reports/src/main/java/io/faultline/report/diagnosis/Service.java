@@ -46,8 +46,8 @@ public record Service(
     /// Why no client was served.
     public enum Why {
         PAUSED("operations are paused"),
-        DOWN("it is down"),
-        UNSERVED("operations are refused, lost or late");
+        DOWN("the shard is down"),
+        UNSERVED("operations are rejected, lost or late");
 
         private final String words;
 

@@ -17,11 +17,11 @@ import java.util.Optional;
 /// faults leave behind, and less than twice the bound: too late, and neither livelock nor flapping,
 /// in which all may be well for a moment, too.
 @Definition(
-        "all becomes healthy later than the bound without what faults leave behind, but before"
-            + " twice the bound\n"
-            + "all partitions become healthy for good later after T than B without the remains of"
-            + " faults (`resend`, `late messages`, `clocks`), and before W. Not reported for a"
-            + " system in a livelock, or that has flapped within the last B")
+        "the system recovers slowly, but within twice the recovery bound\n"
+                + "all shards become healthy and stay healthy, but the time from T is longer than B"
+                + " without the after-effects of faults (`resend`, `late messages`, `clocks`) and"
+                + " shorter than W. Not reported for a system that is in a livelock or has flapped"
+                + " within the last B")
 public record Slow() implements Diagnosis {
 
     @Override
@@ -54,7 +54,7 @@ public record Slow() implements Diagnosis {
 
         @Override
         public List<Fact> facts() {
-            return List.of(new Fact(well, "all are healthy from now on"));
+            return List.of(new Fact(well, "all shards stay healthy from this point"));
         }
     }
 
@@ -98,7 +98,7 @@ public record Slow() implements Diagnosis {
                 healed,
                 well,
                 entry,
-                "all were healthy %s after the last fault, later than %s%s (%s)"
+                "all shards were healthy %s after the last fault, later than %s%s (%s)"
                         .formatted(
                                 Quantity.time(well.since(healed).toNanos()),
                                 circumstances.usualInWords(),

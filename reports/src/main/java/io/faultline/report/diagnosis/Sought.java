@@ -25,8 +25,8 @@ record Sought(String where, boolean isNowhere) {
     @Override
     public String toString() {
         if (isNowhere) {
-            return "it could not be looked for, since " + where;
+            return "not checked because " + where;
         }
-        return where.isEmpty() ? "it was not found" : "it was not found; looked for " + where;
+        return where.isEmpty() ? "not found" : "not found; checked " + where;
     }
 }

@@ -47,15 +47,16 @@ import java.util.stream.Stream;
 /// (Kleppmann, *How to do distributed locking*, 2016). Where only one of them acted it is a
 /// [StaleLeader].
 @Definition(
-        "two controllers that cannot reach each other both act as the quorum, or two partitions as"
-            + " the owner\n"
+        "two controllers that cannot reach each other both act as the quorum, or two shards both"
+            + " act as the owner\n"
             + "`leaders`: two controllers that cannot reach each other both act as the quorum"
-            + " (quorum state 1), and the first still believed in its quorum when the second acted."
-            + " Where members elect their leaders: two are elected in one term, or two of different"
-            + " terms both have followers and recover partitions. `owners`: a partition that is cut"
-            + " off serves clients after all its entities were given to others, and so does one of"
-            + " the new owners. With buckets, clients are not needed: two owners accept writes to"
-            + " one bucket, while the old one is cut off or for more than 1 s")
+            + " (quorum state 1), and the first still considered its quorum valid when the second"
+            + " acted. With leader election: two leaders are elected in the same term, or two"
+            + " leaders of different terms both have followers and recover shards. `owners`: a"
+            + " cut-off shard serves clients after all its entities were reassigned, and one of the"
+            + " new owners also serves clients. With buckets, no clients are needed: two owners"
+            + " accept writes to the same bucket, either while the old owner is cut off or for more"
+            + " than 1 s")
 public record SplitBrain() implements Diagnosis, OfTruth {
 
     static final String LEADERS = "leaders";
@@ -94,9 +95,9 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         @Override
         public List<Fact> facts() {
             return List.of(
-                    new Fact(parted, "the two can no longer reach each other"),
-                    new Fact(act, "one of them acts"),
-                    new Fact(otherAct, "so does the other"));
+                    new Fact(parted, "the two controllers can no longer reach each other"),
+                    new Fact(act, "one controller acts as the quorum"),
+                    new Fact(otherAct, "the other controller also acts as the quorum"));
         }
     }
 
@@ -119,7 +120,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         public List<Fact> facts() {
             return List.of(
                     new Fact(elected, "a member is elected"),
-                    new Fact(otherElected, "so is another, in the same term"));
+                    new Fact(otherElected, "another member is elected in the same term"));
         }
     }
 
@@ -139,7 +140,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         public List<Fact> facts() {
             return List.of(
                     new Fact(act, "a leader with followers acts"),
-                    new Fact(otherAct, "so does another"));
+                    new Fact(otherAct, "another leader with followers also acts"));
         }
     }
 
@@ -161,10 +162,10 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         @Override
         public List<Fact> facts() {
             return Stream.of(
-                            new Fact(cut, "a partition is cut off"),
-                            new Fact(moved, "the last of its entities is given to another"),
-                            new Fact(old, "it serves a client all the same"),
-                            new Fact(heir, "so does one of the new owners of its entities"))
+                            new Fact(cut, "a shard is cut off"),
+                            new Fact(moved, "the shard's last entity is reassigned"),
+                            new Fact(old, "the cut-off shard still serves a client"),
+                            new Fact(heir, "a new owner of the entities also serves a client"))
                     .sorted(Comparator.comparingInt(Fact::entry))
                     .toList();
         }
@@ -233,9 +234,8 @@ public record SplitBrain() implements Diagnosis, OfTruth {
                                 trace.get(act).time(),
                                 rivalry.to(),
                                 act,
-                                ("%s and %s both acted as the quorum, and could not reach"
-                                                + " each"
-                                                + " other")
+                                ("%s and %s both acted as the quorum while they could not reach"
+                                                + " each other")
                                         .formatted(rivalry.one(), rivalry.other()),
                                 new TwoActs(rivalry.parted(), rivalry.act(), act)));
             }
@@ -261,8 +261,8 @@ public record SplitBrain() implements Diagnosis, OfTruth {
                                 rivalry.partition()
                                         + " and "
                                         + ((OperationCompleted) trace.get(heir).what()).partition()
-                                        + " both served clients with what had been given from one"
-                                        + " to the other",
+                                        + " both served clients with entities that had been"
+                                        + " reassigned from one to the other",
                                 new TwoOwners(
                                         rivalry.cut(), rivalry.moved(), rivalry.old(), heir)));
             }
@@ -288,7 +288,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
                 since.time(),
                 rivalry.to(),
                 since.index(),
-                "%s accepted writes for %s after %s had taken bucket %s over"
+                "%s accepted writes for %s after %s had taken over bucket %s"
                         .formatted(
                                 rivalry.old(),
                                 Quantity.time(rivalry.to().since(since.time()).toNanos()),
@@ -313,7 +313,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
                                 + clash.second().node()
                                 + " were both elected in term "
                                 + clash.first().term()
-                        : "%s and %s both had followers and recovered partitions"
+                        : "%s and %s both had followers and recovered shards"
                                 .formatted(clash.first(), clash.second()),
                 isOneTerm
                         ? new OneTerm(clash.one(), clash.other())

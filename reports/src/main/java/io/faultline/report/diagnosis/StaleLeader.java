@@ -31,11 +31,12 @@ import java.util.Optional;
 /// So it is with an `owner`: a partition that was cut off serves clients although its entities were
 /// given to others, none of whom has served any since.
 @Definition(
-        "one acts as the quorum or the owner while another still believes that it is one\n"
-            + "`leader`: of two such controllers one has acted, and the other still believes in its"
-            + " quorum but does nothing. Where members elect their leaders: a member leads for"
-            + " longer than `expect.slo` after another was elected or its lease was over. `owner`:"
-            + " of two such owners only the old one has served clients")
+        "a leader or owner has been replaced but still considers itself in charge\n"
+            + "`leader`: of two controllers that cannot reach each other, one has acted as the"
+            + " quorum, and the other still considers its own quorum valid but does nothing. With"
+            + " leader election: a member remains leader for longer than `expect.slo` after another"
+            + " member was elected or its lease expired. `owner`: a cut-off shard serves clients"
+            + " after its entities were reassigned, but no new owner has served clients")
 public record StaleLeader() implements Diagnosis, OfTruth {
 
     static final String LEADER = "leader";
@@ -75,8 +76,12 @@ public record StaleLeader() implements Diagnosis, OfTruth {
         @Override
         public List<Fact> facts() {
             return List.of(
-                    new Fact(parted, "the two can no longer reach each other"),
-                    new Fact(act, "one of them acts, but " + stale + " believes in a quorum, too"));
+                    new Fact(parted, "the two controllers can no longer reach each other"),
+                    new Fact(
+                            act,
+                            "one controller acts as the quorum, but "
+                                    + stale
+                                    + " also sees a quorum"));
         }
     }
 
@@ -99,7 +104,7 @@ public record StaleLeader() implements Diagnosis, OfTruth {
 
         @Override
         public List<Fact> facts() {
-            return List.of(new Fact(since, node + " goes on to lead in term " + term));
+            return List.of(new Fact(since, node + " remains leader in term " + term));
         }
     }
 
@@ -119,9 +124,9 @@ public record StaleLeader() implements Diagnosis, OfTruth {
         @Override
         public List<Fact> facts() {
             return List.of(
-                    new Fact(cut, "a partition is cut off"),
-                    new Fact(moved, "the last of its entities is given to another"),
-                    new Fact(act, "it serves a client all the same"));
+                    new Fact(cut, "a shard is cut off"),
+                    new Fact(moved, "the shard's last entity is reassigned"),
+                    new Fact(act, "the cut-off shard still serves a client"));
         }
     }
 
@@ -156,7 +161,7 @@ public record StaleLeader() implements Diagnosis, OfTruth {
                                 from,
                                 to,
                                 rivalry.act(),
-                                "%s believed in its quorum for %s after %s had acted as one"
+                                "%s still saw a quorum for %s after %s had acted as the quorum"
                                         .formatted(
                                                 rivalry.other(),
                                                 Quantity.time(to.since(from).toNanos()),
@@ -179,8 +184,7 @@ public record StaleLeader() implements Diagnosis, OfTruth {
                                 rivalry.to(),
                                 rivalry.old(),
                                 rivalry.partition()
-                                        + " served clients after its entities had been given to"
-                                        + " others",
+                                        + " served clients after its entities had been reassigned",
                                 new OneOwner(rivalry.cut(), rivalry.moved(), rivalry.old())));
             }
         }
@@ -197,14 +201,14 @@ public record StaleLeader() implements Diagnosis, OfTruth {
                 since,
                 to,
                 pretence.since(),
-                "%s went on to lead in term %s for %s after %s"
+                "%s remained leader in term %s for %s after %s"
                         .formatted(
                                 lead.node(),
                                 lead.term(),
                                 Quantity.time(to.since(since).toNanos()),
                                 pretence.isSucceeded()
-                                        ? "another had been elected"
-                                        : "its lease was over"),
+                                        ? "another leader had been elected"
+                                        : "its lease had expired"),
                 new OneLead(lead.node(), lead.term(), pretence.since(), until));
     }
 }

@@ -21,9 +21,9 @@ import java.util.Set;
 /// were paused for the recovery of others. No fault concerned them, and they were not taken for
 /// failed.
 @Definition(
-        "healthy partitions are paused for the recovery of others\n"
-                + "partitions that no fault concerns and that count as healthy are paused for the"
-                + " recovery of others, for longer than `expect.slo`")
+        "healthy shards are paused while other shards are recovered\n"
+            + "shards that no fault targets and that are considered healthy are paused for longer"
+            + " than `expect.slo` while other shards are recovered")
 public record Standstill() implements Diagnosis {
 
     /// The partitions that stood still.
@@ -51,7 +51,7 @@ public record Standstill() implements Diagnosis {
 
         @Override
         public List<String> inShort(Trace trace) {
-            return List.of("stopped: " + Ranks.inWords(partitions()));
+            return List.of("paused: " + Ranks.inWords(partitions()));
         }
 
         private List<PartitionId> partitions() {
@@ -105,11 +105,11 @@ public record Standstill() implements Diagnosis {
                 to,
                 first.entry(),
                 (count == 1
-                                ? "a healthy partition was"
-                                : Quantity.count(count) + " healthy partitions were")
+                                ? "a healthy shard was"
+                                : Quantity.count(count) + " healthy shards were")
                         + " out of service for "
                         + Quantity.time(longest.toNanos())
-                        + ", since operations were paused for the recovery of others",
+                        + " because operations were paused to recover other shards",
                 stopped);
     }
 }

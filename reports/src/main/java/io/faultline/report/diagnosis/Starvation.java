@@ -29,14 +29,14 @@ import java.util.TreeMap;
 /// Where no partition gets on it is [RecoveryLivelock]; what was left to an operator after all
 /// attempts had failed had its share.
 @Definition(
-        "others are recovered, and one partition is never reached\n"
-                + "after T, with a majority up in truth, a failed partition enters no phase of a"
-                + " recovery, while others are recovered for W")
+        "one shard is never recovered while other shards are\n"
+            + "after T, while a majority is actually up, a failed shard enters no recovery phase"
+            + " for W, although other shards are recovered during that time")
 public record Starvation() implements Diagnosis {
 
     @Override
     public Optional<String> grave(String subtype) {
-        return Optional.of("a partition never has its turn");
+        return Optional.of("a shard is starved of recovery");
     }
 
     @Override
@@ -82,7 +82,7 @@ public record Starvation() implements Diagnosis {
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
             facts.add(new Fact(since, partition + " waits"));
-            others.forEach(entry -> facts.add(new Fact(entry, "another one is recovered")));
+            others.forEach(entry -> facts.add(new Fact(entry, "another shard is recovered")));
             return facts;
         }
     }
@@ -186,7 +186,7 @@ public record Starvation() implements Diagnosis {
         }
 
         private String sentence(PartitionId partition, int others, Duration waited) {
-            return "%s waited for %s while %s of others succeeded"
+            return "%s waited for %s while %s of other shards succeeded"
                     .formatted(
                             partition,
                             Quantity.time(waited.toNanos()),

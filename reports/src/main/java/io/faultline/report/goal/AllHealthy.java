@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Every partition is believed to be healthy, and is up in truth.
-@Definition("each partition is believed healthy, and is up in truth")
+@Definition("every shard is considered healthy and is actually up")
 public record AllHealthy() implements Goal {
 
     @Override

@@ -10,8 +10,8 @@ import java.util.Optional;
 /// Every bucket is served by its newest owner, which is up in truth. Buckets of partitions that are
 /// kept out count, too: others can take them over.
 @Definition(
-        "each bucket is served by its newest owner, which is up in truth. Buckets of"
-                + " partitions that are kept out count, since others can take them over")
+        "every bucket is served by its newest owner, which is actually up. This includes the"
+            + " buckets of shards that a fault keeps down, because other shards can take them over")
 public record BucketsServed() implements Goal {
 
     @Override

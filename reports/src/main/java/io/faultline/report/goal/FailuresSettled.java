@@ -13,8 +13,8 @@ import java.util.TreeSet;
 /// Every partition that was taken to be failed is healthy again or left to an operator; if he has
 /// its recovery begun again, it is open again.
 @Definition(
-        "each failed partition is healthy again or left to an operator. If the operator has"
-                + " its recovery started again, it is open again")
+        "every failed shard is healthy again or has been escalated to an operator. A failure"
+                + " becomes unsettled again if the operator restarts its recovery")
 public record FailuresSettled() implements Goal {
 
     @Override

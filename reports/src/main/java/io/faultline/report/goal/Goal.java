@@ -73,15 +73,15 @@ public sealed interface Goal
                 ", due by "
                         + due
                         + (why.isEmpty() ? "" : " (" + why + ")")
-                        + (core.isWhole() ? "" : "; judged on " + core);
+                        + (core.isWhole() ? "" : "; checked on " + core);
         if (reach.untold().isPresent()) {
             return judgement(Answer.INCONCLUSIVE, reach.untold().get() + reason);
         }
         if (reach.since().isPresent()) {
             var since = reach.since().get();
             return since.isAfter(due)
-                    ? judgement(Answer.VIOLATED, "only since " + since + reason)
-                    : judgement(Answer.HELD, "since " + since + reason);
+                    ? judgement(Answer.VIOLATED, "reached late, at " + since + reason)
+                    : judgement(Answer.HELD, "reached at " + since + reason);
         }
         var lost =
                 reach.before()
@@ -89,13 +89,14 @@ public sealed interface Goal
         if (lost.isPresent()) {
             return judgement(
                     Answer.VIOLATED,
-                    "since %s, but no longer from %s%s"
+                    "reached at %s but lost at %s%s"
                             .formatted(lost.get().from(), lost.get().to(), reason));
         }
         var end = aftermath.end();
         return end.isBefore(due)
-                ? judgement(Answer.INCONCLUSIVE, "not at the end of the run, " + end + reason)
-                : judgement(Answer.VIOLATED, "not at all" + reason);
+                ? judgement(
+                        Answer.INCONCLUSIVE, "not reached when the run ended at " + end + reason)
+                : judgement(Answer.VIOLATED, "not reached" + reason);
     }
 
     private Judgement judgement(Answer answer, String finding) {

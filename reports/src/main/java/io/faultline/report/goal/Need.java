@@ -2,11 +2,11 @@ package io.faultline.report.goal;
 
 /// What a scenario must have for a goal to mean anything.
 public enum Need {
-    HANDLERS("two handlers at least, whose views could differ", "protocol.handlers"),
-    BARRIER("a barrier whose rounds could complete", "protocol.barrier"),
-    WORKLOAD("operations that could be completed", "workload"),
-    BUCKETS("buckets that could be served", "topology.buckets"),
-    PROGRAMS("programs that could run", "programs");
+    HANDLERS("at least two handlers", "protocol.handlers"),
+    BARRIER("a barrier", "protocol.barrier"),
+    WORKLOAD("client operations", "workload"),
+    BUCKETS("buckets", "topology.buckets"),
+    PROGRAMS("at least one program", "programs");
 
     private final String what;
     private final String where;
@@ -16,9 +16,9 @@ public enum Need {
         this.where = where;
     }
 
-    /// As in `operations that could be completed, in workload`.
+    /// As in `client operations in workload`.
     @Override
     public String toString() {
-        return what + ", in " + where;
+        return what + " in " + where;
     }
 }

@@ -27,9 +27,10 @@ import java.util.TreeSet;
 /// then: it need not be the same ones. A program that has ended by itself with exit code 0 was
 /// done.
 @Definition(
-        "each program that ran before the first fault runs, and each port has as many listeners as"
-            + " then. Programs that ended with exit code 0 were done; one whose threads can never"
-            + " run again is not up. Needs `within` in a time")
+        "every program that was running before the first fault is running, and every port has as"
+            + " many listeners as it had then. A program that exited with code 0 counts as"
+            + " finished; a program whose threads can never run again is not up. `within` must be a"
+            + " duration")
 public record ProgramsUp() implements Goal {
 
     /// From here on the system chooses ports, so one is as good as another.
@@ -116,9 +117,9 @@ public record ProgramsUp() implements Goal {
             wanted.keySet().removeIf(name -> exited.getOrDefault(name, -1) == 0);
             for (var name : wanted.keySet()) {
                 if (exited.containsKey(name)) {
-                    lacking.add(name + " has ended with exit code " + exited.get(name));
+                    lacking.add(name + " exited with code " + exited.get(name));
                 } else if (!running.containsKey(name)) {
-                    lacking.add(name + " does not run");
+                    lacking.add(name + " is not running");
                 } else if (hung.containsKey(name)) {
                     lacking.add(name + " hangs: no thread can run again, and " + hung.get(name));
                 }
@@ -129,7 +130,7 @@ public record ProgramsUp() implements Goal {
                         int left = now.getOrDefault(port, 0);
                         if (left < count) {
                             lacking.add(
-                                    "port %s has %s, and had %s"
+                                    "port %s has %s instead of %s"
                                             .formatted(
                                                     port, Quantity.count(left, "listener"), count));
                         }

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 /// No recovery is put off until there is a quorum, and none waits for a permit. One that waits for
 /// its next attempt does neither.
 @Definition(
-        "no recovery is put off until there is a quorum, and none waits for a permit. A"
-                + " recovery that waits for its next attempt does neither")
+        "no recovery is deferred until there is a quorum, and none is waiting for a permit. A"
+                + " recovery that is waiting to retry counts as neither")
 public record QueueDrained() implements Goal {
 
     @Override

@@ -17,9 +17,9 @@ import java.util.TreeSet;
 /// partition, and since then none has broken, or ended without one of them: a round does not expect
 /// whom it takes to be failed, and may go on without whom it misses.
 @Definition(
-        "a round that opened when the last fault was over is complete with all partitions,"
-                + " and none since then broke or ended without one of them. Without any round,"
-                + " the answer is inconclusive")
+        "a barrier round that opened after the last fault ended has completed with all shards, and"
+            + " no later round broke or ended with a shard missing. Inconclusive if no round ever"
+            + " opened")
 public record RoundsComplete() implements Goal {
 
     @Override
@@ -30,7 +30,7 @@ public record RoundsComplete() implements Goal {
     @Override
     public Reach reach(Trace trace, Aftermath aftermath) {
         if (!trace.has(RoundOpened.class)) {
-            return Reach.untold("no round ever opened");
+            return Reach.untold("no barrier round ever opened");
         }
         var rounds = new Rounds(aftermath);
         return Reach.atEachInstant(trace, rounds::see, () -> rounds.complete);

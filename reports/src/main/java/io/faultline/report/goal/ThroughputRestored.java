@@ -18,11 +18,11 @@ import java.util.Optional;
 /// Two or more in a row are a dip. Random arrivals make dips too, so after the faults a dip counts
 /// only if it is a significant [Shortfall], or if all the time since the last one that counted is.
 @Definition(
-        "in each second, as many operations are completed as usual: at least 90 % of the mean, or"
-            + " within three standard deviations below it. One low second alone counts as chance;"
-            + " so do several after the faults, if random arrivals explain them in a run of that"
-            + " length. The time after the deadline must not be significantly below 90 % as a"
-            + " whole. With too few seconds to compare with, the answer is inconclusive")
+        "throughput is back at its baseline in every second: at least 90 % of the mean, or at most"
+            + " three standard deviations below it. A single low second counts as noise, as do"
+            + " several after the faults if random arrivals explain them in a run of that length."
+            + " Overall throughput after the deadline must not be significantly below 90 %."
+            + " Inconclusive if the baseline is too short")
 public record ThroughputRestored() implements Goal {
 
     /// Low windows in a row.
@@ -41,8 +41,8 @@ public record ThroughputRestored() implements Goal {
         var found = Throughput.of(trace, aftermath.offered(), aftermath.end());
         if (found.isEmpty()) {
             return Reach.untold(
-                    "nothing to compare with: four seconds before the first fault are needed, in"
-                            + " which enough is done");
+                    "no baseline: the check needs four seconds with enough operations before the"
+                            + " first fault");
         }
         var throughput = found.get();
         var progress = new Reach.Progress(true);
@@ -71,7 +71,7 @@ public record ThroughputRestored() implements Goal {
             return changed(
                     judgement,
                     Answer.VIOLATED,
-                    "only %s of the usual from %s on, when it was due"
+                    "only %s of the baseline throughput after the deadline at %s"
                             .formatted(Quantity.share(shortfall.fractionFrom(late)), due));
         }
         return dips(throughput, aftermath).stream()
@@ -82,7 +82,7 @@ public record ThroughputRestored() implements Goal {
                         changed(
                                 judgement,
                                 Answer.INCONCLUSIVE,
-                                "low at %s, which may be chance; a longer warmup and quiet phase would tell"
+                                "throughput was low at %s, which may be noise; use a longer warmup and quiet phase to decide"
                                         .formatted(throughput.begin(dip.from))))
                 .orElse(judgement);
     }

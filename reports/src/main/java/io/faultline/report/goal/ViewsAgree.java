@@ -9,8 +9,8 @@ import java.util.Optional;
 /// All handlers believe the same of every partition. Those whose nodes are down are not asked, nor
 /// those whose nodes host only partitions that are kept out.
 @Definition(
-        "all handlers believe the same of each partition. Handlers on nodes that are down,"
-                + " or that host only partitions that are kept out, do not count")
+        "all handlers agree on the status of every shard. Handlers do not count if their node is"
+                + " down or hosts only shards that a fault keeps down")
 public record ViewsAgree() implements Goal {
 
     @Override

@@ -123,7 +123,7 @@ final class AttemptWatch {
                     if (number > most && !(attempts <= most && Objects.equals(replaces, number))) {
                         breaches.add(
                                 entry,
-                                "%s made attempt %s of %s",
+                                "%s made attempt %s, but the limit is %s",
                                 attempt.partition(),
                                 number,
                                 most);
@@ -155,7 +155,7 @@ final class AttemptWatch {
                             if (open.remove(attempt.partition(), attempt)) {
                                 breaches.add(
                                         entry,
-                                        "nothing followed the failed attempt %s of %s",
+                                        "failed attempt %s of %s was neither retried nor escalated",
                                         attempt.attempt(),
                                         attempt.partition());
                             }
@@ -170,7 +170,8 @@ final class AttemptWatch {
                             || retry.attempt() >= rules.maxAttempts()) {
                         breaches.add(
                                 entry,
-                                "attempt %s of %s is to be repeated, which is not its turn",
+                                "a retry was scheduled after attempt %s of %s, although none was"
+                                        + " due",
                                 retry.attempt(),
                                 retry.partition());
                     }
@@ -182,7 +183,7 @@ final class AttemptWatch {
                         if (failed == null || failed.attempt() < rules.maxAttempts()) {
                             breaches.add(
                                     entry,
-                                    "%s was given up before its last attempt had failed",
+                                    "%s was escalated before its last attempt had failed",
                                     escalated.partition());
                         }
                     }
@@ -200,10 +201,10 @@ final class AttemptWatch {
                     if (it.phase() == RecoveryPhase.REDISTRIBUTING && inFlight[0] != null) {
                         breaches.add(
                                 entry,
-                                "the entities of %s were redistributed although %s had not"
-                                        + " come to rest",
+                                "the entities of %s were redistributed with operations still in"
+                                        + " flight on %s",
                                 it.partition(),
-                                Quantity.count(inFlight[0].inFlight(), "partition"));
+                                Quantity.count(inFlight[0].inFlight(), "shard"));
                     }
                 });
     }

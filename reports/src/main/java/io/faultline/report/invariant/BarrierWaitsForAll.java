@@ -68,12 +68,15 @@ final class BarrierWaitsForAll {
                 .then((entry, it) -> {
                     if (!it.took().equals(entry.time().since(opened))) {
                         breaches.add(
-                                entry, "the round that opened at %s took something else", opened);
+                                entry,
+                                "the round that opened at %s reported the wrong duration",
+                                opened);
                     }
                     useArrivals(entry);
                 });
         course.on(RoundBroken.class).then((entry, it) -> end(entry, it.missing(), "broke"));
-        course.on(RoundWentOn.class).then((entry, it) -> end(entry, it.missing(), "went on"));
+        course.on(RoundWentOn.class)
+                .then((entry, it) -> end(entry, it.missing(), "continued past its deadline"));
     }
 
     private void changed(Course course, StatusChanged change) {
@@ -89,11 +92,14 @@ final class BarrierWaitsForAll {
 
     private void end(Trace.Entry entry, List<PartitionId> missing, String how) {
         if (missing.isEmpty() && !expected.isEmpty()) {
-            breaches.add(entry, "a round %s although no partition was missing", how);
+            breaches.add(entry, "a round %s although no shard was missing", how);
         }
         for (var partition : missing) {
             if (belief.isFailed(partition) && !turned.contains(partition)) {
-                breaches.add(entry, "%s was missed although it is taken to be failed", partition);
+                breaches.add(
+                        entry,
+                        "%s was reported missing from a round although it had been declared failed",
+                        partition);
             }
         }
         expected = without(missing);
@@ -109,7 +115,7 @@ final class BarrierWaitsForAll {
         expected = without(turned);
         int least = expected.size();
         if (belief.total(rules.census()) > 0 && (count < least || count > least + turned.size())) {
-            breaches.add(entry, "a round expects %s partitions, but %s are due", count, least);
+            breaches.add(entry, "a round expects %s shards, but should expect %s", count, least);
         }
     }
 
@@ -117,7 +123,10 @@ final class BarrierWaitsForAll {
         if (!arrivals.isEmpty()) {
             for (var partition : expected) {
                 if (arrivals.merge(nodes.get(partition), -1, Integer::sum) < 0) {
-                    breaches.add(entry, "a round ended as if %s had arrived", partition);
+                    breaches.add(
+                            entry,
+                            "a round counted %s as arrived, but no arrival was delivered",
+                            partition);
                 }
             }
         }

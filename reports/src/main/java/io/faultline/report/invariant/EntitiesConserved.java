@@ -121,13 +121,13 @@ final class EntitiesConserved {
         if (moved.entities() < 0 || moved.entities() > before || !owned.containsKey(to)) {
             breaches.add(
                     entry,
-                    "%s gave %s to %s, but had %s",
+                    "%s transferred %s to %s, but owned only %s",
                     from,
                     Quantity.count(moved.entities(), "entity"),
                     to,
                     before);
         } else if (!mayTake(from, to) && phases.get(to) != RecoveryPhase.REBALANCING) {
-            breaches.add(entry, "%s was given entities while it was %s", to, belief.status(to));
+            breaches.add(entry, "%s was assigned entities while it was %s", to, belief.status(to));
         }
         owned.merge(from, -(long) moved.entities(), Long::sum);
         owned.merge(to, (long) moved.entities(), Long::sum);

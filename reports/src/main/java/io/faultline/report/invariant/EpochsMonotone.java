@@ -93,7 +93,7 @@ final class EpochsMonotone {
 
     private void expect(Trace.Entry entry, String what, long number, long right) {
         if (number != right) {
-            breaches.add(entry, "%s is number %s, but should be %s", what, number, right);
+            breaches.add(entry, "%s is number %s, but should be number %s", what, number, right);
         }
     }
 }

@@ -97,7 +97,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                 + Optional.of(trace)
                         .filter(_ -> !isOfTruth())
                         .flatMap(Authority::shownIn)
-                        .map(who -> ", as " + who + " sees it")
+                        .map(who -> ", as seen by " + who)
                         .orElse("");
     }
 
@@ -109,7 +109,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                 Concern.COVERAGE,
                 violations.isEmpty() ? Answer.INCONCLUSIVE : Answer.HELD,
                 violations.isEmpty()
-                        ? "it was kept, so the run has not shown what it should"
+                        ? "the guarantee held, so the run did not show the expected violation"
                         : times(violations));
     }
 
@@ -120,11 +120,11 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                 "tolerates " + key(),
                 Concern.SAFETY,
                 Answer.HELD,
-                violations.isEmpty() ? "it was kept" : times(violations));
+                violations.isEmpty() ? "the guarantee held" : times(violations));
     }
 
     private static String times(List<Violation> violations) {
-        return "broken %s: %s"
+        return "violated %s: %s"
                 .formatted(
                         Quantity.count(violations.size(), "time"),
                         Violation.sentence(violations.subList(0, 1)));

@@ -29,170 +29,174 @@ import java.util.Optional;
 /// the promises.
 public enum Invariants implements Invariant {
     TIME_MONOTONE(
-            "time never goes back, and nothing precedes its cause", law(Invariants::timeMonotone)),
+            "time never goes backwards, and no observation precedes its cause",
+            law(Invariants::timeMonotone)),
     EPOCHS_MONOTONE(
-            "incarnations of a node, rounds of the barrier and attempts of a recovery count up"
-                    + " one by one",
+            "node incarnations, barrier rounds and recovery attempts are numbered consecutively",
             law(EpochsMonotone::new)),
     LEGAL_STATUS_TRANSITIONS(
             "healthy → suspected → failed → healthy, or suspected → healthy",
             law(StatusWatch::legalStatusTransitions)),
     FAILED_LEAVES_BY_RECOVERY(
-            "a failed partition becomes healthy only by a recovery that is completed at this"
-                    + " instant or an operator, and because it was heard from only with `healing:"
-                    + " by-heartbeat`",
+            "a failed shard becomes healthy only when a recovery completes or an operator"
+                    + " intervenes; a heartbeat is enough only with `healing: by-heartbeat`",
             law(StatusWatch::failedLeavesByRecovery)),
     ONE_RECOVERY_AT_A_TIME(
-            "a partition has at most one recovery, admitted once and permitted once",
+            "a shard has at most one recovery at a time, which is admitted once and gets one"
+                    + " permit",
             law(PermitWatch::oneRecoveryAtATime)),
     MAX_CONCURRENT_RECOVERIES(
             "no more recoveries hold permits than the protocol allows",
             law(PermitWatch::maxConcurrentRecoveries)),
     RESERVATIONS_ACCOUNTED(
-            "recoveries in progress are those that hold a permit and those that wait for one; an"
-                    + " admitted recovery gets a permit and gives it back, or gives up",
+            "every recovery in progress either holds a permit or waits for one; an admitted"
+                    + " recovery either gets a permit and releases it, or gives up",
             law(PermitWatch::reservationsAccounted)),
     NO_LOCK_WITHOUT_QUORUM(
-            "no recovery is admitted while those believed active are no quorum; one admitted"
-                    + " before may still get its turn",
+            "no recovery is admitted while the shards considered active do not form a quorum; a"
+                    + " recovery admitted earlier may still get its permit",
             law(PermitWatch::noLockWithoutQuorum)),
     QUORUM_JUDGED_RIGHT(
-            "the active partitions are counted right, and quorum states 1, 2, 3 and edges follow"
-                    + " from the counts",
+            "active shards are counted correctly, and the quorum state (1, 2 or 3) and each loss or"
+                    + " restoration of the quorum match the counts",
             law(QuorumJudgedRight::new)),
     PHASES_IN_ORDER(
-            "detecting, redistributing, rebalancing, validating, complete; failed from anywhere;"
-                    + " no success without validating",
+            "recovery phases run in order: detecting, redistributing, rebalancing, validating,"
+                + " complete. An attempt can fail in any phase, but succeeds only after validating",
             law(AttemptWatch::phasesInOrder)),
     COMPLETE_MEANS_HEALTHY(
-            "at the instant at which a recovery is complete, its partition is believed healthy"
-                    + " and its node is up",
+            "when a recovery completes, its shard is considered healthy and the shard's node is up",
             law(StatusWatch::completeMeansHealthy)),
     ATTEMPTS_BOUNDED(
-            "a recovery makes no more attempts than the protocol allows, but for one in place of"
-                    + " the last if an operator broke that off",
+            "a recovery makes no more attempts than the protocol allows, except to replace a final"
+                    + " attempt that an operator aborted",
             law(AttemptWatch::attemptsBounded)),
     FAILED_ATTEMPTS_FOLLOWED_UP(
-            "a failed attempt is followed by the wait for the next, the last one allowed by an"
-                    + " operator, at the same instant",
+            "a failed attempt is immediately followed by a scheduled retry or, if it was the last"
+                    + " one allowed, by escalation to an operator",
             law(AttemptWatch::failedAttemptsFollowedUp)),
     QUEUE_WITHOUT_DUPLICATES(
-            "no partition waits twice for a quorum", law(QueueWatch::queueWithoutDuplicates)),
+            "no shard appears twice in the queue of deferred recoveries",
+            law(QueueWatch::queueWithoutDuplicates)),
     QUEUE_CONSERVED(
-            "a partition that was queued is still there, was drained or became healthy without"
-                    + " that; a drained one is started",
+            "a queued shard stays queued until the queue is drained or the shard becomes healthy;"
+                    + " the recovery of every drained shard is started",
             law(QueueWatch::queueConserved)),
     PAUSES_RESUMED(
-            "every pause is ended once, with the last recovery, says rightly how long it was,"
-                    + " and does not overlap the next",
+            "every pause ends exactly once, when the last recovery ends, reports its duration"
+                    + " correctly, and does not overlap the next pause",
             law(PausesResumed::new)),
     RECOVERY_WITHIN_PAUSE(
-            "recoveries work in a pause, or begin there if it is a flag, after operations in"
-                    + " flight were waited for, and say so if not all were at rest to the end",
+            "recoveries run within a pause (or begin within it, if the pause is a flag), after"
+                    + " waiting for in-flight operations, and report whether any shard was not"
+                    + " quiescent throughout",
             law(RecoveryWithinPause::watch)),
     NO_OPERATION_WHILE_PAUSED(
-            "no operation is accepted between quiescence and the end of the pause, but by"
-                    + " partitions that failed in it or before",
+            "no operation is accepted between quiescence and the end of the pause, except by shards"
+                    + " that failed before or during the pause",
             law(NoOperationWhilePaused::new).of(OperationCompleted.class)),
     ENTITIES_CONSERVED(
-            "every entity has one owner, which is believed healthy or waits for its recovery;"
-                    + " where moving takes time, it was healthy in between",
+            "every entity has exactly one owner, which is considered healthy or awaits recovery; if"
+                + " transfers take time, the owner was healthy at some point during the transfer",
             law(EntitiesConserved::new)),
     BARRIER_WAITS_FOR_ALL(
-            "a round is completed, broken or goes on only when each partition that is not"
-                    + " believed failed has arrived or is named as missing",
+            "a barrier round completes, breaks or continues only when every shard not declared"
+                    + " failed has arrived or is reported missing",
             law(BarrierWaitsForAll::new)),
     REQUESTS_END_ONCE(
-            "every request of a client is answered or fails, once, and before its client must"
-                    + " have lost patience for the last time",
+            "every client request gets a response or fails, exactly once, and before the client's"
+                    + " final timeout",
             law(RequestsEndOnce::new).of(RequestObserved.class).ofTruth()),
     ONE_VOTE_A_TERM(
-            "a member votes for one candidate in a term, unless its disk is lost in between, or"
-                    + " did not have to store the vote",
+            "a member votes for at most one candidate per term, unless its disk is lost in between"
+                    + " or the vote did not have to be persisted",
             law(LeaderWatch::oneVoteATerm).of(ElectionObserved.class).ofTruth()),
     ONE_OWNER_AN_EPOCH(
-            "in each epoch of a bucket one partition owns it",
+            "a bucket has only one owner in each epoch",
             law(OwnerWatch::oneOwnerAnEpoch).of(BucketObserved.class)),
     NO_FALSE_FAILURE(
-            "no partition is declared failed that is up in truth; broken by detectors less"
-                    + " patient than the network is slow",
+            "no shard that is actually up is declared failed; broken by detector timeouts shorter"
+                    + " than the network's delays",
             promise(Harm.RISK, StatusWatch::noFalseFailure)),
     NO_UNNECESSARY_FAILURE(
-            "no partition is declared failed that is back by itself before a recovery helps"
-                    + " (defined as for `unnecessary.failures`); broken by detectors less patient"
-                    + " than stalls are long",
+            "no shard is declared failed if it comes back on its own before a recovery helps (as"
+                + " defined for `unnecessary.failures`); broken by detector timeouts shorter than a"
+                + " stall",
             promise(Harm.RISK, StatusWatch::noUnnecessaryFailure).ifNamed()),
     NO_PREMATURE_ESCALATION(
-            "nothing is given up for want of a quorum while one is up in truth; broken by"
-                    + " counting suspected partitions as lost",
+            "no shard is escalated for lack of a quorum while a quorum is actually up; broken by"
+                    + " counting suspected shards as lost",
             promise(Harm.SERVICE, StatusWatch::noPrematureEscalation)),
     QUORUM_IN_TRUTH(
-            "recoveries begin only while a quorum is up in truth; broken by failures not noticed"
-                    + " yet; recoveries that were admitted long before their turn",
+            "recoveries start only while a quorum is actually up; broken by failures that are not"
+                    + " yet detected, and by recoveries admitted long before they get a permit",
             promise(Harm.RISK, PermitWatch::quorumInTruth)),
     REDISTRIBUTION_AT_REST(
             "entities are redistributed only when no operation is in flight; broken by"
                     + " `onPauseTimeout: proceed`",
             promise(Harm.RISK, AttemptWatch::redistributionAtRest)),
     LIVE_OWNERS(
-            "entities are given only to partitions that are up in truth; broken by survivors"
-                    + " that fail unnoticed",
+            "entities are assigned only to shards that are actually up; broken by undetected"
+                    + " failures of surviving shards",
             promise(Harm.SERVICE, OwnerWatch::liveOwners)),
     BOUNDED_QUEUE(
-            "at most five recoveries are put off at a time; broken by failures that come faster"
-                    + " than recoveries end",
+            "at most five recoveries are deferred at a time; broken by failures that occur faster"
+                    + " than recoveries finish",
             promise(Harm.RISK, QueueWatch::boundedQueue)),
     NO_SPLIT_BRAIN(
-            "no two handlers on different sides of a split both act as the quorum; broken by"
-                    + " counting only the partitions in view; quorums that are no majority",
+            "no two handlers on different sides of a network split both act as the quorum; broken"
+                + " by counting only the shards in view, and by quorums smaller than a majority",
             promise(Harm.RISK, LeaderWatch::noSplitBrain).of(HandlerPlaced.class).ofTruth()),
     ONE_LEADER_A_TERM(
-            "no two members are elected in the same term; broken by members that lose their"
-                    + " disks, and with them their votes, or forget these",
+            "no two members are elected in the same term; broken by members that forget their votes"
+                    + " or lose them with their disks",
             promise(Harm.RISK, LeaderWatch::oneLeaderATerm).of(ElectionObserved.class).ofTruth()),
     NO_COMMIT_FORGOTTEN(
-            "what a majority of the members has stored, a majority still has; broken by members"
-                    + " that answer before they have stored, and lose power together",
+            "data that a majority of the members has stored remains on a majority; broken by"
+                    + " simultaneous power failures of members that acknowledge data before it is"
+                    + " durable",
             promise(Harm.DATA, LeaderWatch::noCommitForgotten).of(EntryCommitted.class).ofTruth()),
     ONE_VIEW_A_NUMBER(
-            "no two members go by different views of the same number; broken by votes about a"
-                    + " view that reach only some of the members in time",
+            "no two members install different views with the same number; broken by votes on a view"
+                    + " that reach only some members in time",
             promise(Harm.RISK, LeaderWatch::oneViewANumber).of(ViewObserved.class).ofTruth()),
     NO_BUCKET_LOST(
-            "a copy of every bucket is left; broken by machines that have all copies of it and"
-                    + " are lost together",
+            "at least one copy of every bucket survives; broken by losing all machines that hold"
+                    + " its copies at the same time",
             promise(Harm.DATA, OwnerWatch::noBucketLost).of(BucketObserved.class)),
     NO_WRITE_LOST(
-            "a new owner of a bucket has all writes to it; broken by replicas that lag",
+            "the new owner of a bucket has all writes to the bucket; broken by lagging replicas",
             promise(Harm.DATA, OwnerWatch::noWriteLost).of(BucketObserved.class)),
     NO_STALE_SERVING(
-            "a new owner of a bucket is the only one to serve it; broken by owners that are cut"
-                    + " off, or failed by mistake, and are told later than others, or never",
+            "only the newest owner of a bucket serves it; broken by old owners that are cut off or"
+                    + " wrongly declared failed, and learn of the change late or never",
             promise(Harm.DATA, OwnerWatch::noStaleServing).of(BucketObserved.class)),
     NO_STALE_READ(
-            "a read of a key returns nothing older than what was confirmed before it; broken by"
-                    + " levels of writes and reads that add up to no more than there are replicas",
+            "a read of a key never returns a version older than the last write acknowledged before"
+                + " the read; broken by write and read consistency levels whose sum does not exceed"
+                + " the number of replicas",
             promise(Harm.DATA, OwnerWatch::noStaleRead).of(ReplicaObserved.class)),
     NO_ACKNOWLEDGED_WRITE_LOST(
-            "a set or queue keeps every item that it acknowledged, and stores none more often than"
-                    + " it was written. Only checked if it is named; inconclusive if reads go"
-                    + " unanswered",
+            "a set or queue keeps every item that it acknowledged, and stores no item more often"
+                    + " than it was written. Checked only if the scenario names it; inconclusive if"
+                    + " reads get no response",
             promise(Harm.DATA, history(Durability::check)).ofTruth().ifNamed()),
     LINEARIZABLE(
-            "each call of a client takes effect at one instant between its invocation and its"
-                    + " response. Only checked if it is named; inconclusive if reads go unanswered",
+            "each client call takes effect at a single instant between its invocation and its"
+                + " response. Checked only if the scenario names it; inconclusive if reads get no"
+                + " response",
             promise(Harm.DATA, history(Linearizability::check)).ofTruth().ifNamed()),
     ONE_OUTCOME_A_MIGRATION(
-            "all partitions that take part in a migration come to the same outcome; broken by"
-                    + " owners that take silence for an abort, or lose their log",
+            "all shards that take part in a migration reach the same outcome; broken by owners that"
+                    + " treat silence as an abort or lose their log",
             promise(Harm.DATA, OwnerWatch::oneOutcomeAMigration).of(MigrationObserved.class)),
     ONE_MAJORITY_RULES(
-            "no two peers go on without each other, each as one of the majority; broken by half"
-                    + " that counts as a majority",
+            "no two peers exclude each other while each considers itself part of the majority;"
+                    + " broken by counting exactly half as a majority",
             promise(Harm.RISK, LeaderWatch::oneMajorityRules).of(PeerObserved.class).ofTruth()),
     NO_OPERATION_DISCARDED(
-            "no peer takes an operation of its log back; broken by splits after which two logs"
-                    + " differ",
+            "no peer discards an operation from its log; broken by network splits during which logs"
+                    + " diverge",
             promise(Harm.DATA, LeaderWatch::noOperationDiscarded).of(PeerObserved.class).ofTruth());
 
     private final String key = Kind.name(this);
@@ -243,7 +247,8 @@ public enum Invariants implements Invariant {
                 .then((entry, _) -> {
                     int cause = entry.cause();
                     if (entry.time().isBefore(last[0])) {
-                        breaches.add(entry, "time went back from %s to %s", last[0], entry.time());
+                        breaches.add(
+                                entry, "time went backwards from %s to %s", last[0], entry.time());
                     } else if (cause != Trace.NO_CAUSE
                             && (cause >= entry.index()
                                     || course.trace().get(cause).time().isAfter(entry.time()))) {

@@ -38,7 +38,7 @@ final class LeaderWatch {
                     if (before != null && !before.equals(it.candidate())) {
                         breaches.add(
                                 entry,
-                                "%s voted for %s in term %s, in which it had voted for %s",
+                                "%s voted for %s in term %s after already voting for %s",
                                 it.voter(),
                                 it.candidate(),
                                 it.term(),
@@ -62,7 +62,7 @@ final class LeaderWatch {
                     if (before != null && !before.equals(elected.node())) {
                         breaches.add(
                                 entry,
-                                "%s was elected in term %s, in which %s had been",
+                                "%s was elected in term %s, in which %s had already been elected",
                                 elected.node(),
                                 elected.term(),
                                 before);
@@ -92,11 +92,12 @@ final class LeaderWatch {
                     if (isFirst && forgetful.size() == members.size() / 2 + 1) {
                         breaches.add(
                                 entry,
-                                "%s of %s members have forgotten what they had said to be stored,"
+                                "%s of %s members lost data that they had acknowledged as stored,"
                                         + " up to %s each",
                                 forgetful.size(),
                                 members.size(),
-                                Quantity.count(Collections.max(forgetful.values()), "answer"));
+                                Quantity.count(
+                                        Collections.max(forgetful.values()), "acknowledgement"));
                     }
                 });
     }
@@ -114,8 +115,8 @@ final class LeaderWatch {
                     if (before != null && !before.equals(content)) {
                         breaches.add(
                                 entry,
-                                "%s goes by another view %s than the first member that had"
-                                        + " one",
+                                "%s installed a view %s that differs from the first view with that"
+                                        + " number",
                                 it.node(),
                                 it.view());
                     }
@@ -135,7 +136,7 @@ final class LeaderWatch {
                 } else if (split.add(pair)) {
                     breaches.add(
                             course.trace().lastAtTimeOf(entry),
-                            "%s and %s both act as the quorum, and cannot talk to each" + " other",
+                            "%s and %s both act as the quorum while they cannot reach each other",
                             pair.one(),
                             pair.other());
                 }
@@ -155,8 +156,7 @@ final class LeaderWatch {
                                 .ifPresent(node ->
                                         breaches.add(
                                                 entry,
-                                                "%s goes on without %s, which goes on"
-                                                        + " without %s",
+                                                "%s excludes %s, which also excludes %s",
                                                 it.peer(),
                                                 node,
                                                 it.peer())));
@@ -169,7 +169,7 @@ final class LeaderWatch {
                 .then((entry, it) ->
                         breaches.add(
                                 entry,
-                                "%s takes back %s of %s",
+                                "%s discards %s added by %s",
                                 it.peer(),
                                 Quantity.count(it.last() - it.first() + 1, "operation"),
                                 it.by()));

@@ -84,7 +84,8 @@ final class NoOperationWhilePaused {
                 && !quiet.getValue().exempt.contains(operation.partition())) {
             breaches.add(
                     entry,
-                    "%s accepted an operation %s after all had come to rest for a" + " recovery",
+                    "%s accepted an operation %s after all shards had become quiescent for a"
+                            + " recovery",
                     operation.partition(),
                     Quantity.time(arrival - quiet.getKey()));
         }

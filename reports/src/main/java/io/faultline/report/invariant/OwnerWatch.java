@@ -52,7 +52,7 @@ final class OwnerWatch {
                     if (owner != null && !owner.equals(it.partition())) {
                         breaches.add(
                                 entry,
-                                "%s serves bucket %s in epoch %s, which was that of %s",
+                                "%s serves bucket %s in epoch %s, which belongs to %s",
                                 it.partition(),
                                 it.bucket(),
                                 it.epoch(),
@@ -82,8 +82,7 @@ final class OwnerWatch {
                     if (buckets.lost().isPositive()) {
                         breaches.add(
                                 entry,
-                                "%s takes bucket %s over without what was written in the"
-                                        + " last %s",
+                                "%s takes over bucket %s without the writes of the last %s",
                                 taken.partition(),
                                 taken.bucket(),
                                 Quantity.time(buckets.lost().toNanos()));
@@ -121,7 +120,7 @@ final class OwnerWatch {
                     if (course.next().isPresent() && buckets.stale(bucket).contains(stale)) {
                         breaches.add(
                                 entry,
-                                "%s goes on serving bucket %s, but another has taken it over",
+                                "%s keeps serving bucket %s after another shard has taken it over",
                                 stale,
                                 bucket);
                     }
@@ -132,9 +131,9 @@ final class OwnerWatch {
 
     private static String says(int bucket, PartitionId partition, PartitionId stale) {
         return stale.equals(partition)
-                ? "%s serves bucket %s again, but another has taken it over"
+                ? "%s serves bucket %s again after another shard has taken it over"
                         .formatted(partition, bucket)
-                : "%s takes bucket %s over, but %s goes on serving it"
+                : "%s takes over bucket %s, but %s keeps serving it"
                         .formatted(partition, bucket, stale);
     }
 
@@ -146,8 +145,8 @@ final class OwnerWatch {
                     if (read.missed() > 0) {
                         breaches.add(
                                 entry,
-                                "a read of key %s returns version %s, but a newer one had"
-                                        + " been confirmed",
+                                "a read of key %s returns version %s, but a newer version had been"
+                                        + " acknowledged",
                                 read.key(),
                                 read.version());
                     }
@@ -170,8 +169,8 @@ final class OwnerWatch {
                                     if (before != null && before.committed != outcome.committed) {
                                         breaches.add(
                                                 entry,
-                                                "a migration of bucket %s was %s for %s and"
-                                                        + " %s for %s",
+                                                "a migration of bucket %s was %s on %s but %s on"
+                                                        + " %s",
                                                 before.bucket,
                                                 words(before),
                                                 before.by,
@@ -231,7 +230,7 @@ final class OwnerWatch {
                     } else {
                         breaches.add(
                                 entry,
-                                "%s of %s were given to %s, which is down",
+                                "%s of %s moved to %s, which is down",
                                 Quantity.count(it.entities(), "entity"),
                                 it.from(),
                                 to);
@@ -244,8 +243,8 @@ final class OwnerWatch {
                             && truth.isOut(change.partition())) {
                         breaches.add(
                                 entry,
-                                "%s was given entities and recovered, but is still out of"
-                                        + " reach",
+                                "%s was assigned entities and marked recovered, but is still"
+                                        + " unreachable",
                                 change.partition());
                     }
                 });

@@ -26,7 +26,7 @@ final class PausesResumed {
                     if (paused != null) {
                         breaches.add(
                                 entry,
-                                "paused again during the pause that began at %s",
+                                "operations were paused again during the pause that began at %s",
                                 paused.time());
                     }
                     paused = entry;
@@ -34,11 +34,11 @@ final class PausesResumed {
         course.on(Resumed.class)
                 .then((entry, it) -> {
                     if (paused == null) {
-                        breaches.add(entry, "resumed without a pause");
+                        breaches.add(entry, "operations resumed without having been paused");
                     } else if (!it.paused().equals(entry.time().since(paused.time()))) {
                         breaches.add(
                                 entry,
-                                "the pause that began at %s is said to have taken %sns",
+                                "the pause that began at %s reported the wrong duration, %sns",
                                 paused.time(),
                                 it.paused().toNanos());
                     }
@@ -56,7 +56,7 @@ final class PausesResumed {
                     course.afterwards(() -> {
                         if (overdue != null) {
                             breaches.add(
-                                    overdue, "the last recovery is over, but the pause is not");
+                                    overdue, "the last recovery has ended, but the pause has not");
                             overdue = null;
                         }
                     });

@@ -66,7 +66,7 @@ final class PermitWatch {
                     if (holding.size() > rules.maxConcurrent()) {
                         breaches.add(
                                 entry,
-                                "recoveries of %s run at once, but %s may",
+                                "recoveries of %s run concurrently, but the limit is %s",
                                 holding,
                                 rules.maxConcurrent());
                     }
@@ -90,7 +90,7 @@ final class PermitWatch {
                     if (since != null && !it.waited().equals(entry.time().since(since))) {
                         breaches.add(
                                 entry,
-                                "%s waits since %s, but is said to have waited for %sns",
+                                "%s has waited since %s, but reported a wait of %sns",
                                 it.partition(),
                                 since,
                                 it.waited().toNanos());
@@ -105,7 +105,8 @@ final class PermitWatch {
                                     case LockWithdrawn _ -> "withdrew";
                                     default -> "collided";
                                 };
-                        breaches.add(entry, "%s %s, but did not wait", partition, how);
+                        breaches.add(
+                                entry, "%s %s, but was not waiting for a permit", partition, how);
                     }
                 };
         course.on(LockTimedOut.class).then((entry, it) -> leaves.accept(entry, it.partition()));
@@ -114,7 +115,8 @@ final class PermitWatch {
         course.on(LockReleased.class)
                 .then((entry, it) -> {
                     if (!holding.remove(it.partition())) {
-                        breaches.add(entry, "%s gave back what it did not hold", it.partition());
+                        breaches.add(
+                                entry, "%s released a permit that it did not hold", it.partition());
                     }
                 });
         course.on(LockRefused.class)
@@ -124,7 +126,8 @@ final class PermitWatch {
                             && !waiting.containsKey(it.partition())) {
                         breaches.add(
                                 entry,
-                                "%s was refused as recovering, but it is not",
+                                "%s was refused as already recovering, but no recovery was in"
+                                        + " progress",
                                 it.partition());
                     }
                 });
@@ -134,7 +137,8 @@ final class PermitWatch {
                     if (judged.inProgress() != holding.size() + waiters) {
                         breaches.add(
                                 entry,
-                                "%s recoveries were counted, but %s hold a permit and %s" + " wait",
+                                "%s recoveries were counted as in progress, but %s hold a permit"
+                                        + " and %s wait for one",
                                 judged.inProgress(),
                                 holding.size(),
                                 waiting.size());
@@ -156,7 +160,7 @@ final class PermitWatch {
                                 "a recovery of %s was admitted with %s of %s active",
                                 reserved.partition(),
                                 active,
-                                Quantity.count(total, "partition"));
+                                Quantity.count(total, "shard"));
                     }
                 });
     }
@@ -174,7 +178,7 @@ final class PermitWatch {
                                 "a recovery of %s began with %s of %s up",
                                 granted.partition(),
                                 truth.up(),
-                                Quantity.count(truth.total(), "partition"));
+                                Quantity.count(truth.total(), "shard"));
                     }
                 });
     }

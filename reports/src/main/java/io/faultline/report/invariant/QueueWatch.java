@@ -34,7 +34,10 @@ final class QueueWatch {
         course.on(Queued.class)
                 .then((entry, it) -> {
                     if (!queue.add(it.partition())) {
-                        breaches.add(entry, "%s was queued while it was queued", it.partition());
+                        breaches.add(
+                                entry,
+                                "%s was queued although it was already in the queue",
+                                it.partition());
                     }
                 });
         course.on(Drained.class).then((_, _) -> queue.clear());
@@ -60,7 +63,7 @@ final class QueueWatch {
                     if (said != queue.size()) {
                         breaches.add(
                                 entry,
-                                "%s said to be queued, but %s were",
+                                "the queue reported %s, but held %s",
                                 Quantity.count(said, "recovery"),
                                 queue.size());
                     }
@@ -82,7 +85,8 @@ final class QueueWatch {
                         drained.forEach(partition ->
                                 breaches.add(
                                         entry,
-                                        "%s was drained, but its recovery was not started",
+                                        "%s was drained from the queue, but its recovery was not"
+                                                + " started",
                                         partition));
                         drained.clear();
                     });
@@ -112,7 +116,7 @@ final class QueueWatch {
                     if (it.depth() > DEPTH) {
                         breaches.add(
                                 entry,
-                                "%s is number %s of those put off",
+                                "deferring the recovery of %s brings the queue depth to %s",
                                 it.partition(),
                                 it.depth());
                     }

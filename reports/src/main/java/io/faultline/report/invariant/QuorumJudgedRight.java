@@ -40,7 +40,7 @@ final class QuorumJudgedRight {
         if (belief.isKnown() && changed != null && said != holds) {
             breaches.add(
                     changed,
-                    "no observation said that the quorum was %s",
+                    "the quorum was %s, but no observation reported it",
                     holds ? "restored" : "lost");
             said = holds;
         }
@@ -52,8 +52,8 @@ final class QuorumJudgedRight {
         if (it.state() != right) {
             breaches.add(
                     entry,
-                    "quorum state %s was found with %s active and %s in progress of %s,"
-                            + " which is state %s",
+                    "quorum state %s was reported with %s active and %s in progress of %s; the"
+                            + " correct state is %s",
                     it.state(),
                     it.active(),
                     it.inProgress(),
@@ -74,9 +74,7 @@ final class QuorumJudgedRight {
         count(entry, active, total);
         if (claimed != rules.isQuorum(active, total)) {
             breaches.add(
-                    entry,
-                    "the quorum was taken for %s, but it was not",
-                    claimed ? "restored" : "lost");
+                    entry, "the quorum was wrongly reported as %s", claimed ? "restored" : "lost");
         }
         course.afterwards(this::silence);
     }
@@ -88,7 +86,7 @@ final class QuorumJudgedRight {
         if (belief.isKnown() && (total != rightTotal || active != rightActive)) {
             breaches.add(
                     entry,
-                    "%s of %s partitions were counted as active, but %s of %s were",
+                    "%s of %s shards were counted as active, but the correct count is %s of %s",
                     active,
                     total,
                     rightActive,

@@ -37,10 +37,10 @@ import java.util.Set;
 final class RecoveryWithinPause {
 
     private enum Wait {
-        NONE("there is no pause"),
-        DRAINING("operations in flight are still waited for"),
-        QUIET("no operation is in flight"),
-        TIMED_OUT("the time for operations in flight was over");
+        NONE("no pause was in effect"),
+        DRAINING("the pause was still waiting for in-flight operations"),
+        QUIET("no operation was in flight"),
+        TIMED_OUT("the wait for in-flight operations had timed out");
 
         final String text;
 
@@ -58,15 +58,15 @@ final class RecoveryWithinPause {
                 .then((entry, _) ->
                         breaches.add(
                                 entry,
-                                "all partitions were to pause, but a recovery stops only"
-                                        + " its own"));
+                                "all shards were paused, but a recovery should stop only its own"
+                                        + " shard"));
         course.on(AttemptFinished.class)
                 .then((entry, it) -> {
                     if (it.inconsistent()) {
                         breaches.add(
                                 entry,
-                                "the recovery of %s was called inconsistent, but waits for"
-                                        + " no other",
+                                "the recovery of %s was reported as inconsistent, but it does not"
+                                        + " wait for other shards",
                                 it.partition());
                     }
                 });
@@ -125,7 +125,7 @@ final class RecoveryWithinPause {
         if (it.inconsistent() != right) {
             breaches.add(
                     entry,
-                    "the recovery of %s was called %s while %s",
+                    "the recovery of %s was reported as %s while %s",
                     it.partition(),
                     it.inconsistent() ? "inconsistent" : "consistent",
                     state());

@@ -41,14 +41,14 @@ final class StatusWatch {
                     if (from != expected) {
                         breaches.add(
                                 entry,
-                                "%s left %s although it was %s",
+                                "%s left status %s, but its status was %s",
                                 change.partition(),
                                 from,
                                 expected);
                     } else if (!isLegal(from, change.to())) {
                         breaches.add(
                                 entry,
-                                "%s went from %s to %s",
+                                "%s made an illegal transition from %s to %s",
                                 change.partition(),
                                 from,
                                 change.to());
@@ -89,9 +89,15 @@ final class StatusWatch {
                                     || rules.standbysSuffice() && complete != null;
                     if (change.reason() == StatusReason.RECOVERED && !recovered) {
                         breaches.add(
-                                entry, "%s recovered although no recovery completed", partition);
+                                entry,
+                                "%s was marked recovered although no recovery completed",
+                                partition);
                     } else if (!mayLeave(change.reason(), rules.healing())) {
-                        breaches.add(entry, "%s left FAILED by %s", partition, change.reason());
+                        breaches.add(
+                                entry,
+                                "%s left FAILED for a reason that is not allowed: %s",
+                                partition,
+                                change.reason());
                     }
                 });
     }
@@ -148,16 +154,16 @@ final class StatusWatch {
                                     notHealthy.forEach(who ->
                                             breaches.add(
                                                     next,
-                                                    "the recovery of %s was complete at %s,"
-                                                            + " but it stayed %s",
+                                                    "the recovery of %s completed at %s, but the"
+                                                            + " shard stayed %s",
                                                     who,
                                                     entry.time(),
                                                     belief.status(who)));
                                     notUp.forEach((who, node) ->
                                             breaches.add(
                                                     next,
-                                                    "the recovery of %s was complete, but"
-                                                            + " its node %s stayed down",
+                                                    "the recovery of %s completed, but its node %s"
+                                                            + " stayed down",
                                                     who,
                                                     node));
                                 });
@@ -194,8 +200,8 @@ final class StatusWatch {
                 .onUnnecessary((back, declared) ->
                         breaches.add(
                                 declared,
-                                "%s was declared failed, and was back by itself %s later,"
-                                        + " before its recovery had helped",
+                                "%s was declared failed, but came back on its own %s later, before"
+                                        + " its recovery had helped",
                                 ((StatusChanged) declared.what()).partition(),
                                 Quantity.time(back.time().since(declared.time()).toNanos())));
     }
@@ -212,10 +218,10 @@ final class StatusWatch {
                             && rules.isQuorum(truth.up(), truth.total())) {
                         breaches.add(
                                 entry,
-                                "%s was left to an operator although %s of %s were up",
+                                "%s was escalated to an operator with %s of %s up",
                                 escalated.partition(),
                                 truth.up(),
-                                Quantity.count(truth.total(), "partition"));
+                                Quantity.count(truth.total(), "shard"));
                     }
                 });
     }

@@ -74,7 +74,8 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                 call.toString(),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
-                                "its message is not a constant, and no program reached it"));
+                                "no program reached the assertion, whose message is not a"
+                                        + " constant"));
             }
         }
         if (holding > 0) {
@@ -83,7 +84,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                             NAME,
                             Concern.SAFETY,
                             Answer.HELD,
-                            Quantity.count(holding, "assertion") + " in the code of programs"));
+                            Quantity.count(holding, "assertion") + " held in program code"));
         }
         return judgements;
     }
@@ -143,8 +144,8 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                     .formatted(
                                             entry.actor(),
                                             demand == Demand.UNREACHABLE
-                                                    ? "reached it"
-                                                    : "found it false",
+                                                    ? "reached the assertion"
+                                                    : "failed the assertion",
                                             entry.time()),
                             OptionalInt.of(entry.index())));
         }
@@ -155,8 +156,9 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 record.failed == null
-                                        ? "no program reached it, so the run did not test it"
-                                        : "it was false each time"))
+                                        ? "no program reached the assertion, so the run did not"
+                                                + " test it"
+                                        : "the condition was false every time"))
                 : Optional.empty();
     }
 }

@@ -170,9 +170,10 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
                 byFault.computeIfAbsent(fault, _ -> new ArrayList<>()).add(partition));
         return size()
                 + " of "
-                + Quantity.count(total, "partition")
+                + Quantity.count(total, "shard")
                 + byFault.entrySet().stream()
-                        .map(e -> "; " + outside(e.getValue()) + " kept out by fault " + e.getKey())
+                        .map(e ->
+                                "; " + outside(e.getValue()) + " kept down by fault " + e.getKey())
                         .collect(Collectors.joining());
     }
 

@@ -28,7 +28,7 @@ public record Judgement(
         boolean isAboutTheRun = concern == Concern.COVERAGE || concern == Concern.COMPLETION;
         if (isAboutTheRun && answer == Answer.VIOLATED) {
             throw new IllegalArgumentException(
-                    "what a run did not exercise makes it inconclusive, and violates nothing: "
+                    "a coverage or completion check must be held or inconclusive, but is violated: "
                             + name);
         }
     }
@@ -43,7 +43,7 @@ public record Judgement(
     /// @param end when it was
     public Judgement undecided(SimTime end) {
         return new Judgement(
-                name, concern, Answer.INCONCLUSIVE, "not decided yet at " + end + ": " + finding);
+                name, concern, Answer.INCONCLUSIVE, "still undecided at " + end + ": " + finding);
     }
 
     /// What was found, without the name of what was expected if it begins with that: for those who

@@ -19,40 +19,41 @@ import java.util.function.Predicate;
 /// Something that can come to pass in a run, and that a scenario may forbid (`never`) or ask for
 /// (`sometimes`).
 public enum Occurrence {
-    @Definition("a partition became suspected")
+    @Definition("a shard became suspected")
     PARTITION_SUSPECTED(StatusChanged.class, it -> it.to() == PartitionStatus.SUSPECTED),
-    @Definition("a partition was declared failed")
+    @Definition("a shard was declared failed")
     PARTITION_FAILED(StatusChanged.class, it -> it.to() == PartitionStatus.FAILED),
     @Definition("a suspicion turned out to be wrong")
     SUSPICION_WITHDRAWN(StatusChanged.class, it -> it.reason() == StatusReason.FALSE_ALARM),
-    @Definition("a recovery was completed")
+    @Definition("a recovery completed")
     RECOVERY_COMPLETED(AttemptFinished.class, AttemptFinished::succeeded),
-    @Definition("an attempt to recover a partition failed")
+    @Definition("an attempt to recover a shard failed")
     RECOVERY_FAILED(AttemptFinished.class, it -> !it.succeeded()),
-    @Definition("a recovery was put off until there is a quorum")
+    @Definition("a recovery was deferred until there is a quorum")
     RECOVERY_QUEUED(Observed.Queued.class, _ -> true),
-    @Definition("a partition was left to an operator")
+    @Definition("a shard was escalated to an operator")
     RECOVERY_ESCALATED(Observed.Escalated.class, _ -> true),
-    @Definition("the partitions believed to be healthy were a quorum no longer")
+    @Definition("the shards considered healthy no longer formed a quorum")
     QUORUM_LOST(Observed.QuorumLost.class, _ -> true),
-    @Definition("they were a quorum again")
+    @Definition("the shards considered healthy formed a quorum again")
     QUORUM_RESTORED(Observed.QuorumRestored.class, _ -> true),
-    @Definition("a recovery went ahead, or gave up, with operations in flight")
+    @Definition("a pause timed out, so a recovery proceeded or gave up with operations in flight")
     PAUSE_TIMED_OUT(Observed.PauseTimedOut.class, _ -> true),
-    @Definition("a barrier round was completed")
+    @Definition("a barrier round completed")
     ROUND_COMPLETED(Observed.RoundCompleted.class, _ -> true),
     @Definition("a barrier round broke")
     ROUND_BROKEN(Observed.RoundBroken.class, _ -> true),
     @Definition("a message was lost")
     MESSAGE_LOST(Observed.MessageDropped.class, _ -> true),
-    @Definition("a heartbeat came from a partition that was taken to be down")
+    @Definition("a heartbeat arrived from a shard that had been declared failed")
     LATE_HEARTBEAT(Observed.LateHeartbeat.class, _ -> true),
-    @Definition("a thread of a program did not catch an exception")
+    @Definition("a thread of a program threw an uncaught exception")
     UNCAUGHT_EXCEPTION(ProgramObserved.UncaughtException.class, _ -> true),
-    @Definition("an assertion of a program failed; a violation unless the scenario names it")
+    @Definition("an assertion in a program failed; a violation unless the scenario names it")
     ASSERTION_FAILED(ProgramObserved.AssertionFailed.class, _ -> true),
     @Definition(
-            "threads of a program formed a lock cycle; a violation unless the scenario names it")
+            "threads of a program deadlocked on each other's locks; a violation unless the scenario"
+                    + " names it")
     THREAD_DEADLOCK(ProgramObserved.ThreadDeadlock.class, _ -> true);
 
     private final Class<?> kind;
@@ -99,7 +100,7 @@ public enum Occurrence {
                 Concern.SAFETY,
                 first.isPresent() ? Answer.VIOLATED : Answer.HELD,
                 first.map(entry -> "at " + entry.time() + ": " + sentence(entry))
-                        .orElse("it did not happen"),
+                        .orElse("did not occur"),
                 first.map(entry -> OptionalInt.of(entry.index())).orElse(OptionalInt.empty()));
     }
 
@@ -111,7 +112,7 @@ public enum Occurrence {
                 Concern.COVERAGE,
                 first.isPresent() ? Answer.HELD : Answer.INCONCLUSIVE,
                 first.map(entry -> "first at " + entry.time())
-                        .orElse("it did not happen, so the run did not test it"));
+                        .orElse("did not occur, so the run did not test it"));
     }
 
     private String sentence(Trace.Entry entry) {

@@ -83,7 +83,7 @@ public record Threshold(
         var parts = SYNTAX.matcher(condition);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "cannot read threshold '" + condition + "'; " + usage(bounded));
+                    "cannot parse threshold '" + condition + "'; " + usage(bounded));
         }
         var statistic = Statistic.parse(parts.group(1) == null ? "" : parts.group(1));
         boolean oneNumber = !bounded.isLatency();
@@ -92,7 +92,9 @@ public record Threshold(
                     "threshold '%s' %s; %s"
                             .formatted(
                                     condition,
-                                    oneNumber ? "names a statistic" : "names no statistic",
+                                    oneNumber
+                                            ? "must not name a statistic"
+                                            : "must name a statistic",
                                     usage(bounded)));
         }
         return new Threshold(
@@ -120,7 +122,7 @@ public record Threshold(
             }
         }
         throw new IllegalArgumentException(
-                "threshold '" + condition + "' has no bound that fits; " + usage(metric));
+                "threshold '" + condition + "' has an invalid bound; " + usage(metric));
     }
 
     private static String usage(Metric metric) {
@@ -130,14 +132,16 @@ public record Threshold(
                             " takes one of %s, then <, <=, =, >= or >, then a duration in ns, us, ms, s, m or h (for count, a number), as in p99<2600ms"
                                     .formatted(Statistic.ALLOWED);
                     case COUNT ->
-                            " is one number and takes <, <=, =, >= or >, then a number, as in =0";
+                            " is a single number and takes <, <=, =, >= or >, then a number, as in"
+                                    + " =0";
                     case PEAK ->
-                            " is one number and takes <, <=, =, >= or >, then a number, as in <=5";
+                            " is a single number and takes <, <=, =, >= or >, then a number, as in"
+                                    + " <=5";
                     case SHARE ->
-                            " is a share and takes <, <=, =, >= or >, then a number or a"
+                            " is a fraction and takes <, <=, =, >= or >, then a number or a"
                                     + " percentage, as in >=99%";
                     case RATE ->
-                            " is a rate and takes <, <=, =, >= or >, then how often in a day, as in"
+                            " is a rate and takes <, <=, =, >= or >, then a number per day, as in"
                                     + " <0.5";
                 };
     }
@@ -173,13 +177,13 @@ public record Threshold(
     /// only if chance does not explain that.
     private Judgement judge(Frequency rate) {
         var finding =
-                "measured %s; from %s to %s are likely"
+                "measured %s; the likely range is %s to %s"
                         .formatted(
                                 Quantity.rate(rate.aDay()),
                                 Quantity.rate(rate.leastADay()).replace(" a day", ""),
                                 Quantity.rate(rate.mostADay()).replace(" a day", ""));
         if (rate.leastADay() <= bound && bound <= rate.mostADay()) {
-            return judgement(Answer.INCONCLUSIVE, finding + ", and a longer run would show more");
+            return judgement(Answer.INCONCLUSIVE, finding + "; a longer run would narrow it");
         }
         return judgement(
                 comparison.holds(rate.aDay(), bound) ? Answer.HELD : Answer.VIOLATED, finding);
@@ -192,7 +196,7 @@ public record Threshold(
                 yield statistic == Statistic.Plain.COUNT
                         ? Quantity.count(samples)
                         : Quantity.time(Math.round(value))
-                                + " in "
+                                + " over "
                                 + Quantity.count(samples, "sample");
             }
             case SHARE -> Quantity.share(value);

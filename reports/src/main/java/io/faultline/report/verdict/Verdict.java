@@ -39,7 +39,8 @@ public record Verdict(List<Judgement> judgements) {
                         case LIVENESS -> 3;
                         case THRESHOLD -> 4;
                         case COVERAGE, COMPLETION ->
-                                throw new AssertionError("what a run did is never violated");
+                                throw new AssertionError(
+                                        "a coverage or completion check is never violated");
                     };
         };
     }
@@ -67,7 +68,8 @@ public record Verdict(List<Judgement> judgements) {
                 .sorted();
     }
 
-    /// The judgements by what calls for attention first: violated, inconclusive, held.
+    /// The judgements by what calls for attention first: violated, inconclusive, held. A failed
+    /// assertion in a program leads, because other violations are often its consequences.
     public List<Judgement> byUrgency() {
         return judgements.stream().sorted(Comparator.comparing(Verdict::urgency)).toList();
     }
@@ -78,10 +80,14 @@ public record Verdict(List<Judgement> judgements) {
 
     private static int urgency(Judgement judgement) {
         return switch (judgement.answer()) {
-            case VIOLATED -> judgement.concern().ordinal();
+            case VIOLATED -> isFailedAssertion(judgement) ? -1 : judgement.concern().ordinal();
             case INCONCLUSIVE -> Concern.values().length;
             case HELD -> Concern.values().length + 1;
         };
+    }
+
+    private static boolean isFailedAssertion(Judgement judgement) {
+        return judgement.name().equals("never " + Occurrence.ASSERTION_FAILED.label());
     }
 
     private boolean any(Answer answer) {

@@ -22,7 +22,7 @@ public record Anomaly(int entry, String sentence) {
         var head = String.join(", ", names.subList(0, names.size() - 1));
         return new Anomaly(
                 call.end(),
-                "%s cannot be ordered with %s"
+                "%s cannot be linearized with %s"
                         .formatted(
                                 call.describe(),
                                 head.isEmpty()

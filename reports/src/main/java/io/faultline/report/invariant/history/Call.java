@@ -97,7 +97,7 @@ record Call(
         if (observes() && !operation.isOfLocks()) {
             text.append(" → ").append(result.isEmpty() ? "nothing" : abbreviate(result, QUOTED));
         }
-        return "'%s' (%s, call %s%s)".formatted(text, client, id, isOpen() ? ", unanswered" : "");
+        return "'%s' (%s, call %s%s)".formatted(text, client, id, isOpen() ? ", no response" : "");
     }
 
     static String abbreviate(String text, int length) {

@@ -167,7 +167,7 @@ record CallLog(
             return Optional.empty();
         }
         return Optional.of(
-                "%s was asked for '%s' %s and never answered%s, so its entries were not checked"
+                "%s was asked for '%s' %s and never responded%s, so its entries were not checked"
                         .formatted(
                                 server,
                                 asked.getFirst().object(),

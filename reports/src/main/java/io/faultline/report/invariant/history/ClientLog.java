@@ -28,9 +28,10 @@ final class ClientLog {
             "is not a response; write 'call N returned VALUE', 'call N was refused' or 'call N has"
                     + " no answer'";
     private static final String NO_INVOCATION =
-            "answers no open call; print each call once before its response, in the same program";
+            "matches no pending call; print each call once before its response, in the same"
+                    + " program";
     private static final String AMBIGUOUS =
-            "may answer several calls; calls that are open together must have different numbers";
+            "matches several pending calls; concurrent calls must have different numbers";
 
     /// A reported call.
     private static final class Attempt {
@@ -80,7 +81,8 @@ final class ClientLog {
                     read(entry, id, new Invocation(operation, object, values));
             case Returned(int id, var result) -> read(entry, id, new Response(result));
             case Refused(int id) -> read(entry, id, new Refusal());
-            default -> throw new IllegalArgumentException(entry + " is not about a call");
+            default ->
+                    throw new IllegalArgumentException(entry + " is neither a call nor a response");
         }
     }
 

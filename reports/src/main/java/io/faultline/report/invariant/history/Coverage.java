@@ -22,12 +22,12 @@ record Coverage(List<History> written, List<History> unread) {
                     && 2L * left.size()
                             >= written.stream().filter(it -> it.type() == type).count()) {
                 return Optional.of(
-                        "'%s'%s was written, but no read that could show a lost write was answered"
+                        "'%s'%s was written, but no read that could reveal a lost write got a response"
                                 .formatted(
                                         left.getFirst().object(),
                                         left.size() == 1
                                                 ? ""
-                                                : " (like "
+                                                : " (as well as "
                                                         + Quantity.count(
                                                                 left.size() - 1, "other object")
                                                         + ")"));

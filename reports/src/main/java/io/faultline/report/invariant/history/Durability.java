@@ -75,7 +75,7 @@ public final class Durability {
         var last = trace.get(loss.last().end()).time();
         return new Anomaly(
                 loss.read().end(),
-                "%s lacks %s, acknowledged %s%s"
+                "%s is missing %s, acknowledged %s%s"
                         .formatted(
                                 place(loss.read()),
                                 Quantity.count(loss.count(), "write"),
@@ -84,7 +84,7 @@ public final class Durability {
                                         : "from %s to %s".formatted(first, last),
                                 loss.openTakes() == 0
                                         ? ""
-                                        : "; unanswered takes explain at most "
+                                        : "; takes without a response explain at most "
                                                 + Quantity.count(loss.openTakes())));
     }
 

@@ -98,8 +98,9 @@ final class ObjectCheck {
                                                                 loss.count(),
                                                                 loss.openTakes() == 0
                                                                         ? ""
-                                                                        : ", and unanswered takes"
-                                                                              + " explain at most "
+                                                                        : ", and takes without a"
+                                                                              + " response explain"
+                                                                              + " at most "
                                                                                 + loss
                                                                                         .openTakes())));
         var duplicated =
