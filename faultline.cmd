@@ -52,7 +52,7 @@ set "built=%errorlevel%"
 popd
 if not "%built%"=="0" (
     powershell -NoProfile -Command "Get-Content $env:log -Tail 30" 1>&2
-    echo faultline: the build failed; all of its output is in "%log%" 1>&2
+    echo faultline: the build failed; the full output is in "%log%" 1>&2
     exit /b 70
 )
 rem Maven leaves the jar alone where nothing in it has changed.

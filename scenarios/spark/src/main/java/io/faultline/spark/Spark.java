@@ -24,13 +24,13 @@ public final class Spark implements Engine.Provider {
         master.ifPresent(settings::setMaster);
         if (!settings.contains(MASTER)) {
             throw new IllegalArgumentException(
-                    "--engine spark needs --master, such as spark://head:7077 or local[4]");
+                    "--engine spark requires --master, such as spark://head:7077 or local[4]");
         }
         try {
             return new SparkEngine(new SparkContext(settings));
         } catch (Exception e) { // Scala does not declare any
             throw new IllegalArgumentException(
-                    "Spark does not start with the master "
+                    "cannot start Spark with the master "
                             + settings.get(MASTER)
                             + ": "
                             + SparkEngine.firstLine(e),

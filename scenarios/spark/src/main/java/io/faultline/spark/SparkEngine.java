@@ -101,7 +101,7 @@ final class SparkEngine implements Engine {
             case SparkDriverExecutionException e
                     when e.getCause() instanceof RuntimeException ours ->
                     ours;
-            default -> new LostEngine("Spark has given up: " + firstLine(failure), failure);
+            default -> new LostEngine("the Spark job failed: " + firstLine(failure), failure);
         };
     }
 

@@ -36,7 +36,7 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                 row("90th percentile", 90),
                 row("longest", 100),
                 new Row(
-                        "times",
+                        "samples",
                         Quantity.count(fit.measured().length),
                         Quantity.count(fit.predicted().length),
                         ""));
@@ -52,8 +52,8 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
 
     private String answer() {
         return (fit.isChance()
-                        ? "chance explains the difference"
-                        : "the difference is not by chance")
+                        ? "the difference is not significant"
+                        : "the difference is significant")
                 + " ("
                 + chance(fit)
                 + ")";
@@ -79,8 +79,8 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
 
     private String remedy() {
         return explanations.isEmpty()
-                ? "No single time-out of the protocol explains it."
-                : "Chance would explain it with one of these settings:";
+                ? "No single protocol timeout explains the difference."
+                : "With one of these settings, the difference would not be significant:";
     }
 
     /// For the terminal.
@@ -114,13 +114,14 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                     .append('\n');
         }
         if (fit.isChance() && fit.measured().length < FEW) {
-            text.append("    So few measured times tell only large differences.\n");
+            text.append(
+                    "    With this few measurements, only large differences can be detected.\n");
         }
         if (!fit.isChance()) {
             text.append("    ").append(remedy()).append('\n');
             for (var explanation : best()) {
                 text.append(
-                        "      %s  (today %s; %s)\n"
+                        "      %s  (currently %s; %s)\n"
                                 .formatted(
                                         set(explanation),
                                         explanation.today(),
@@ -173,7 +174,7 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                         fits ? "held" : "violated",
                         fits ? '✓' : '✗',
                         "measured and predicted",
-                        fits ? "It fits:" : "It does not fit:",
+                        fits ? "Good fit:" : "Poor fit:",
                         name,
                         Character.toUpperCase(answer().charAt(0)) + answer().substring(1) + ".")
                 .write(new LinkedHashMap<>(), html);
@@ -195,7 +196,7 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
         }
         html.raw("</tbody></table></div></div>\n");
         if (!fits) {
-            CampaignHtml.section("What would explain it", html);
+            CampaignHtml.section("Settings that would explain the difference", html);
             html.element("p", remedy());
             best().forEach(explanation ->
                     CampaignHtml.command(

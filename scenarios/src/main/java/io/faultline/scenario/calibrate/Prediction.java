@@ -42,8 +42,8 @@ public record Prediction(LocalEngine engine, String metric) {
         }
         throw new IllegalArgumentException(
                 measurements.containsKey(metric)
-                        ? "%s counts, and measures no times".formatted(metric)
-                        : "no run has the metric %s; name it in 'thresholds' of the scenario"
+                        ? "the metric must measure durations, but %s is a count".formatted(metric)
+                        : "no run has the metric %s; add it to the scenario's 'thresholds'"
                                 .formatted(metric));
     }
 }

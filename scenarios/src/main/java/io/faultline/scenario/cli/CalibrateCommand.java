@@ -30,11 +30,11 @@ import java.util.concurrent.Callable;
 @Command(
         name = "calibrate",
         description = {
-            "Puts times that were measured in a real system beside those that a scenario predicts,"
-                    + " and says whether chance explains the difference; if not, which time-out"
-                    + " would.",
-            "The exit code is 0 if chance explains it, 4 if not, and 2 if the runs have no such"
-                    + " times."
+            "Compares latencies measured in a real system with the latencies that a scenario"
+                + " predicts. If the difference is statistically significant, it suggests timeouts"
+                + " that would explain it.",
+            "The exit code is 0 if the difference is not significant, 4 if it is, and 2 if the runs"
+                    + " produce too few samples of the metric."
         },
         mixinStandardHelpOptions = true)
 final class CalibrateCommand implements Callable<Integer> {
@@ -50,49 +50,50 @@ final class CalibrateCommand implements Callable<Integer> {
             paramLabel = "FILE",
             required = true,
             description =
-                    "The times: a CSV file with one in each row, a log of HdrHistogram, or what"
-                            + " ping prints.")
+                    "The measured latencies: a CSV file with one value per row, an HdrHistogram"
+                            + " log, or the output of ping.")
     private String measured;
 
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "The column with the times; found by its values if left out.")
+            description =
+                    "The column that contains the latencies. Default: detected from the values.")
     private String column;
 
     @Option(
             names = "--unit",
             paramLabel = "UNIT",
             description =
-                    "What its numbers count: ns, us, ms, s or min; found in the name of the column"
-                            + " if left out.")
+                    "The unit of the values: ns, us, ms, s or min. Default: taken from the column"
+                            + " name.")
     private String unit;
 
     @Option(
             names = "--rows",
             paramLabel = "TEXT",
-            description = "Only rows with this text count; all if left out.")
+            description = "Uses only rows that contain this text. Default: all rows.")
     private String rows;
 
     @Option(
             names = "--metric",
             paramLabel = "METRIC",
             description =
-                    "What takes that long in a run; if left out, the first latency in the"
-                            + " scenario's thresholds, or else detection.latency.")
+                    "The metric to compare with. Default: the first latency in the scenario's"
+                            + " thresholds, otherwise detection.latency.")
     private String metric;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
             defaultValue = "200",
-            description = "How many runs are made, with the seeds from 1 on; 200 if left out.")
+            description = "The number of runs, with seeds starting at 1. Default: 200.")
     private int runs;
 
     @Option(
             names = "--page",
             paramLabel = "FILE",
-            description = "Writes a page with both distributions as a picture.")
+            description = "Writes an HTML report that plots both distributions.")
     private Path page;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -103,7 +104,7 @@ final class CalibrateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (runs < 1) {
-            throw new Misuse("--runs is 1 or more, but was " + runs);
+            throw new Misuse("--runs must be at least 1; got " + runs);
         }
         var written = source.written();
         var what = Optional.ofNullable(metric).orElseGet(() -> metric(written.scenario()));
@@ -114,10 +115,10 @@ final class CalibrateCommand implements Callable<Integer> {
             times = times();
             if (times.length < Fit.FEWEST) {
                 throw new Misuse(
-                        "%s has %s; measure at least %s to compare distributions"
+                        "%s has %s; a comparison of distributions needs at least %s"
                                 .formatted(
                                         measured,
-                                        Quantity.count(times.length, "time"),
+                                        Quantity.count(times.length, "sample"),
                                         Fit.FEWEST));
             }
             predicted = prediction.times(written.scenario(), runs);
@@ -127,14 +128,14 @@ final class CalibrateCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         if (predicted.length == 0) {
             out.println(
-                    "%s: none of %s has a %s to compare with"
+                    "%s: %s produced no %s sample to compare with"
                             .formatted(
                                     written.scenario().name(), Quantity.count(runs, "run"), what));
             return Exit.NOTHING;
         }
         if (predicted.length < Fit.FEWEST) {
             out.println(
-                    "%s: %s gave only one %s, and a comparison needs %s; raise --runs"
+                    "%s: %s produced only one %s sample, but a comparison needs %s; increase --runs"
                             .formatted(
                                     written.scenario().name(),
                                     Quantity.count(runs, "run"),
@@ -195,7 +196,7 @@ final class CalibrateCommand implements Callable<Integer> {
     private static String asOptions(String message) {
         return message.replaceFirst(
                         "as in empirical\\(FILE,\\w+,column=(.*?)\\)", "as in --column '$1'")
-                .replaceFirst("write empirical\\(FILE,(\\w+)\\)", "say --unit $1")
-                .replace("the scenario says", "--unit says");
+                .replaceFirst("write empirical\\(FILE,(\\w+)\\)", "pass --unit $1")
+                .replaceAll("the scenario (says|specifies)", "--unit $1");
     }
 }

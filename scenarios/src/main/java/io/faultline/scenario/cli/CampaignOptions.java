@@ -28,15 +28,14 @@ final class CampaignOptions {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the results go; out/SCENARIO/${COMMAND-NAME} if left out.")
+            description = "The output directory. Default: out/SCENARIO/${COMMAND-NAME}.")
     private Path out;
 
     @Option(
             names = "--resume",
             paramLabel = "DIR",
             description =
-                    "Continues what ${COMMAND-NAME} has begun in this folder, perhaps with more"
-                            + " seeds.")
+                    "Resumes the ${COMMAND-NAME} in this directory, optionally with more seeds.")
     private Path resume;
 
     @Mixin private OtherVersions others;
@@ -75,7 +74,9 @@ final class CampaignOptions {
     /// @param scenario the name of the scenario
     CampaignFolder folder(CampaignFolder.Kind kind, String scenario) {
         if (resume != null && out != null) {
-            throw new Misuse("--resume says where the results go; leave --out out");
+            throw new Misuse(
+                    "--out must not be combined with --resume, which already sets the output"
+                            + " directory");
         }
         var path =
                 Optional.ofNullable(resume)
@@ -133,7 +134,7 @@ final class CampaignOptions {
                     new UnfinishedPage(
                             folder.page(),
                             () -> draft.apply(howFar.get().words()),
-                            () -> ticker.remark("so far: " + folder.page()))) {
+                            () -> ticker.remark("partial results: " + folder.page()))) {
                 lost = runs(campaign);
             }
             var written = results.write();
@@ -146,7 +147,8 @@ final class CampaignOptions {
             if (ticker.isInterrupted() || lost.isPresent()) {
                 lost.filter(_ -> !ticker.isInterrupted())
                         .ifPresent(it -> err.println("faultline: " + it.getMessage()));
-                err.println("go on with --resume " + ShellWords.quoted(folder.path().toString()));
+                err.println(
+                        "continue with --resume " + ShellWords.quoted(folder.path().toString()));
                 return Exit.INTERRUPTED;
             }
             int code = written.end().exitCode();

@@ -33,7 +33,8 @@ final class CellOptions {
             names = "--constraint",
             paramLabel = "CONDITION",
             description = {
-                "Leaves out the cells in which this does not hold; may be repeated.",
+                "Skips the cells (combinations of values) that do not satisfy this condition; may"
+                        + " be repeated.",
                 "For example: --constraint 'suspect >= 3 * heartbeat'"
             })
     private List<String> constraints = new ArrayList<>();
@@ -43,9 +44,9 @@ final class CellOptions {
             paramLabel = "grid|lhs|morris",
             defaultValue = "grid",
             description =
-                    "Which values meet: all with all (grid); those of a Latin hypercube with as"
-                            + " many points as the longest range has values (lhs); or those on ten"
-                            + " walks on which one setting changes at a time (morris).")
+                    "How values are combined. grid: every combination. lhs: a Latin hypercube with"
+                            + " as many points as the longest range has values. morris: ten"
+                            + " trajectories that change one setting at a time.")
     private Sampler sampler;
 
     /// The cells and their seeds.
@@ -54,7 +55,7 @@ final class CellOptions {
     /// @param repeat how many seeds each cell is run with, from the scenario's own on
     Sweep.Plan plan(ScenarioSource source, Scenario scenario, List<Axis> axes, int repeat) {
         if (repeat < 1) {
-            throw new Misuse("--repeat is 1 or more, but was " + repeat);
+            throw new Misuse("--repeat must be at least 1; got " + repeat);
         }
         var text = source.source();
         var plan =
@@ -67,8 +68,7 @@ final class CellOptions {
                         values -> "./faultline run " + source.arguments(values),
                         Misuse.ifInvalid(() -> Seeds.from(scenario.seed(), repeat)));
         if (plan.cells().isEmpty()) {
-            throw new Misuse(
-                    "no cell is left: none of " + plan.leftOut() + " meets the constraints");
+            throw new Misuse("no cells to run: the constraints exclude all " + plan.leftOut());
         }
         return plan;
     }
@@ -79,8 +79,8 @@ final class CellOptions {
         var cell = source.read(text, values);
         if (cell.seed() != scenario.seed()) {
             throw new Misuse(
-                    "the seed is not varied: every cell is run with the same seeds, as many as"
-                            + " --repeat says");
+                    "the seed cannot be varied: every cell runs with the same seeds; set their"
+                            + " number with --repeat");
         }
         return cell;
     }
@@ -130,7 +130,7 @@ final class CellOptions {
                             .distinct()
                             .count();
             if (paths < axes.size()) {
-                throw new IllegalArgumentException("each setting is varied once");
+                throw new IllegalArgumentException("each setting must be varied only once");
             }
             checkSize(axes);
             return axes;
@@ -156,7 +156,7 @@ final class CellOptions {
             points = sampler == Sampler.LHS ? axis.values().size() : points * axis.values().size();
             if (points > MOST_CELLS) {
                 throw new IllegalArgumentException(
-                        "these are too many cells; %s is the limit, and --sampler lhs or morris has fewer"
+                        "too many cells: the limit is %s; use --sampler lhs or morris to reduce their number"
                                 .formatted(Quantity.count(MOST_CELLS)));
             }
         }

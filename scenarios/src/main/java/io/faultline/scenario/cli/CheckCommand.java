@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
 /// repeated, by running it twice.
 @Command(
         name = "check",
-        description = "Checks a scenario without running it, and prints all errors.",
+        description = "Validates a scenario without running it, and prints all errors.",
         mixinStandardHelpOptions = true)
 final class CheckCommand implements Callable<Integer> {
 
@@ -31,16 +31,16 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--determinism",
             description =
-                    "Runs it twice, in different threads and with different queues of events, and"
-                            + " says where the runs part; the exit code is then 5.")
+                    "Runs the scenario twice, on different threads and with different event queues."
+                            + " If the runs diverge, reports where and exits with 5.")
     private boolean determinism;
 
     @Option(
             names = "--seed",
             paramLabel = "SEED",
             description =
-                    "With --determinism: the source of all random numbers, in decimal or 0x…; the"
-                            + " scenario's own if left out.",
+                    "With --determinism: the random seed, in decimal or hexadecimal (0x…). Default:"
+                            + " the scenario's seed.",
             converter = Values.Seed.class)
     private Long seed;
 
@@ -56,7 +56,8 @@ final class CheckCommand implements Callable<Integer> {
             return repeat(seed == null ? scenario : scenario.withSeed(seed));
         }
         if (seed != null) {
-            throw new Misuse("--seed needs --determinism: without it, nothing is run");
+            throw new Misuse(
+                    "--seed requires --determinism; without it, check does not run the scenario");
         }
         if (json) {
             print(
@@ -72,9 +73,9 @@ final class CheckCommand implements Callable<Integer> {
         spec.commandLine()
                 .getOut()
                 .printf(
-                        "%s is fine: %s, %s, %s, %s of virtual time%n",
+                        "%s is valid: %s, %s, %s, %s of virtual time%n",
                         scenario.name(),
-                        Quantity.count(scenario.topology().partitions(), "partition"),
+                        Quantity.count(scenario.topology().partitions(), "shard"),
                         Quantity.count(scenario.faults().size(), "fault"),
                         Quantity.count(scenario.script().size(), "scripted action"),
                         scenario.phases().end());
@@ -110,7 +111,7 @@ final class CheckCommand implements Callable<Integer> {
         out.println("  first   " + words(repetition.first()));
         out.println("  second  " + words(repetition.second()));
         if (repetition.event().isEmpty() && repetition.comparedEvents()) {
-            out.println("no event differed when both were run once more, side by side");
+            out.println("no event differed when both runs were repeated side by side");
         }
         repetition.event().ifPresent(at -> say("event", at));
         repetition.observation().ifPresent(at -> say("observation", at));
@@ -118,7 +119,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private void say(String what, Divergence divergence) {
         var out = spec.commandLine().getOut();
-        out.println("first divergent " + what + ": number " + divergence.index() + " from 0");
+        out.println("first divergent " + what + ": index " + divergence.index());
         out.println("  first   " + words(divergence.first()));
         out.println("  second  " + words(divergence.second()));
     }
@@ -133,7 +134,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private static String words(Optional<Happening> happening) {
-        return happening.map(Happening::toString).orElse("nothing: the run was over");
+        return happening.map(Happening::toString).orElse("none: the run had ended");
     }
 
     private static JsonObject json(Scenario scenario, DeterminismCheck repetition) {

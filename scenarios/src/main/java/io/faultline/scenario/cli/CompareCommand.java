@@ -21,12 +21,12 @@ import java.util.concurrent.Callable;
 @Command(
         name = "compare",
         description = {
-            "Says what differs between two runs, two searches or two sweeps that were made before:"
-                    + " figures, failures, verdicts and settings. Runs with the same seed are"
-                    + " compared with each other.",
-            "The exit code is 4 for a regression: more runs fail than by chance, a single run"
-                    + " has a graver verdict, or a condition of --fail-if is true. It is 2 if there"
-                    + " was nothing to compare, or if such a condition may be true by chance."
+            "Compares the stored results of two runs, two searches or two sweeps: figures,"
+                    + " failures, verdicts and settings. Runs with the same seed are paired.",
+            "The exit code is 4 for a regression: significantly more runs fail, a single run has a"
+                    + " more severe verdict, or a --fail-if condition is true. It is 2 if there was"
+                    + " nothing to compare, or if such a condition is true but not statistically"
+                    + " significant."
         },
         mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {
@@ -34,17 +34,20 @@ final class CompareCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "BASE",
-            description = "The results to compare with: a folder, or a file in it.")
+            description = "The baseline results: a directory, or a file in it.")
     private Path base;
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The results that may be worse.")
+    @Parameters(
+            index = "1",
+            paramLabel = "NEW",
+            description = "The results to check for regressions.")
     private Path changed;
 
     @Option(
             names = "--fail-if",
             paramLabel = "CONDITION",
             description = {
-                "What counts as a regression; may be repeated.",
+                "A condition that counts as a regression; may be repeated.",
                 "For example: --fail-if 'detection.latency p99 > +10%%' --fail-if"
                         + " 'new.signatures > 0'"
             })
@@ -54,15 +57,15 @@ final class CompareCommand implements Callable<Integer> {
             names = "--figure",
             paramLabel = "NAME",
             description =
-                    "Compares this figure only, as in 'detection.latency p99'; may be repeated.")
+                    "Compares only this figure, such as 'detection.latency p99'; may be repeated.")
     private List<String> figures = new ArrayList<>();
 
     @Option(
             names = "--page",
             paramLabel = "FILE",
             description =
-                    "Writes it to a page of that name, too: of two runs, with both timelines on one"
-                            + " clock.")
+                    "Also writes the comparison to this HTML file. For two runs, it shows both"
+                            + " timelines on one time axis.")
     private Path page;
 
     @Option(names = "--json", description = "Prints one JSON object.")

@@ -17,22 +17,21 @@ import java.util.Optional;
 /// a scenario from it.
 public record Deployment(
         @Setting("the question that the scenario answers") String question,
-        @Setting("what a shard stands for") String shard,
-        @Setting("the usual number of machines, each with one shard; if left out, any number")
+        @Setting("the unit of the real system that a shard represents") String shard,
+        @Setting("the usual number of nodes, each with one shard; default: any number")
                 Optional<Integer> members,
         @Setting(value = "how the data is stored", byDefault = "single") Storage storage,
-        @Setting(value = "how many copies there are besides the first", byDefault = "0")
+        @Setting(value = "the number of copies in addition to the first", byDefault = "0")
                 int replicas,
-        @Setting("further settings of the buckets, or of the replication") Optional<String> copies,
-        @Setting("how long a replica takes to serve; if left out, there is no failover")
-                Optional<String> promote,
-        @Setting("further lines of the protocol") List<String> protocol,
+        @Setting("additional bucket or replication settings") Optional<String> copies,
+        @Setting("the time to promote a replica; default: no failover") Optional<String> promote,
+        @Setting("additional lines for the protocol section") List<String> protocol,
         @Setting(value = "a pause that the system tolerates", byDefault = "1s") Duration pause,
-        @Setting("how long a machine is down: long enough for the system to react") Duration down,
+        @Setting("how long a node stays down: long enough for the system to react") Duration down,
         @Setting("the longest outage that the default settings allow") Duration slo,
-        @Setting("the guarantees that the standbys of the system do not give")
+        @Setting("the guarantees that the system's standbys do not provide")
                 Optional<String> tolerates,
-        @Setting("the longest time without a leader; if left out, the crash hits any machine")
+        @Setting("the longest time without a leader; if absent, the crash hits a random node")
                 Optional<Duration> leaderless) {
 
     private static final String FILE = "/deployments.yaml";

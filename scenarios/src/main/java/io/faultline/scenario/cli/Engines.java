@@ -26,16 +26,16 @@ final class Engines {
             paramLabel = "embedded|spark",
             defaultValue = EMBEDDED,
             description =
-                    "Where the runs are made: in this program, or on a cluster with Apache Spark."
-                            + " embedded if left out.")
+                    "Where the runs execute: in this process (embedded) or on an Apache Spark"
+                            + " cluster (spark). Default: embedded.")
     private String engine;
 
     @Option(
             names = "--master",
             paramLabel = "URL",
             description =
-                    "With --engine spark: the cluster, as spark-submit takes it, such as"
-                            + " spark://head:7077; that of Spark's settings if left out.")
+                    "With --engine spark: the master URL, as for spark-submit, such as"
+                            + " spark://head:7077. Default: from the Spark configuration.")
     private String master;
 
     @Spec(Target.MIXEE)
@@ -84,20 +84,20 @@ final class Engines {
     Engine engine(Jobs jobs, LocalEngine here) {
         if (engine.equals(EMBEDDED)) {
             if (master != null) {
-                throw new Misuse("--master says where Spark is; use it with --engine spark");
+                throw new Misuse("--master requires --engine spark");
             }
             return here;
         }
         if (jobs.isLimited()) {
             throw new Misuse(
-                    "--jobs is about this machine; how many cores of a cluster are used is a"
-                            + " setting of Spark");
+                    "--jobs applies only to local runs; set the number of cluster cores in the"
+                            + " Spark configuration");
         }
         var provider =
                 provider()
                         .orElseThrow(() ->
                                 new Misuse(
-                                        "--engine takes embedded or spark, but not '%s'"
+                                        "--engine must be embedded or spark; got '%s'"
                                                 .formatted(engine)));
         try {
             return new Both(provider.engine(Optional.ofNullable(master)), here);

@@ -32,9 +32,10 @@ import java.util.function.Supplier;
 @Command(
         name = "estimate",
         description = {
-            "Says how likely a rare event is in a run of a scenario, by splitting: runs that come"
-                    + " closer to it are continued in many ways.",
-            "The exit code is 0 whatever the chance is, and 2 if no run had the event."
+            "Estimates the probability of a rare event in a run, by multilevel splitting: runs that"
+                    + " get closer to the event are branched into many continuations.",
+            "The exit code is 0 regardless of the probability, or 2 if the event occurred in no"
+                    + " run."
         },
         mixinStandardHelpOptions = true)
 final class EstimateCommand implements Callable<Integer> {
@@ -50,15 +51,16 @@ final class EstimateCommand implements Callable<Integer> {
             paramLabel = "EVENT",
             defaultValue = "quorum-loss",
             description =
-                    "quorum-loss, the default: in truth, no majority of the partitions is left."
-                            + " 3-down: so many partitions are unavailable at once.")
+                    "The event. quorum-loss (default): a majority of the shards is no longer up,"
+                            + " according to ground truth. N-down, such as 3-down: N shards are"
+                            + " unavailable at once.")
     private String event;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
             defaultValue = "200",
-            description = "How many runs are made of each step towards the event; 200 if left out.")
+            description = "The number of runs for each step towards the event. Default: 200.")
     private int runs;
 
     @Option(
@@ -66,28 +68,29 @@ final class EstimateCommand implements Callable<Integer> {
             paramLabel = "R",
             defaultValue = "20",
             description =
-                    "How often all of it is done, which says how sure the result is; 20 if left"
-                            + " out.")
+                    "The number of repetitions of the whole estimate, which determines the"
+                            + " confidence interval. Default: 20.")
     private int repeat;
 
     @Option(
             names = "--plain",
             description =
-                    "Makes N times R independent runs instead, for events that are not so rare.")
+                    "Uses N times R independent runs instead of splitting, for less rare events.")
     private boolean plain;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             description =
-                    "Where it is kept what was found so far; out/SCENARIO/estimate if left out.")
+                    "The output directory, which also holds partial results. Default:"
+                            + " out/SCENARIO/estimate.")
     private Path out;
 
     @Option(
             names = "--resume",
             paramLabel = "DIR",
             description =
-                    "Continues what estimate has begun in this folder, perhaps with more --repeat.")
+                    "Resumes the estimate in this directory, optionally with a higher --repeat.")
     private Path resume;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -105,7 +108,7 @@ final class EstimateCommand implements Callable<Integer> {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "go on with --resume "
+                            "continue with --resume "
                                     + ShellWords.quoted(folder(scenario).toString()));
             return Exit.INTERRUPTED;
         }
@@ -123,10 +126,12 @@ final class EstimateCommand implements Callable<Integer> {
     private Estimate estimate(Scenario scenario) throws IOException {
         if (runs < 1 || repeat < 1 || (long) runs * repeat > Integer.MAX_VALUE) {
             throw new Misuse(
-                    "--runs and --repeat are 1 or more, but were " + runs + " and " + repeat);
+                    "--runs and --repeat must be at least 1; got " + runs + " and " + repeat);
         }
         if (resume != null && out != null) {
-            throw new Misuse("--resume says where the results go; leave --out out");
+            throw new Misuse(
+                    "--out must not be combined with --resume, which already sets the output"
+                            + " directory");
         }
         try {
             var peril = Peril.of(event, scenario);
@@ -213,7 +218,7 @@ final class EstimateCommand implements Callable<Integer> {
                 new UnfinishedPage(
                         file(scenario),
                         () -> soFar.get().html(Optional.of(howFar.get())),
-                        () -> ticker.remark("so far: " + file(scenario)))) {
+                        () -> ticker.remark("partial results: " + file(scenario)))) {
             return plain
                     ? Estimate.plain(scenario, peril, runs * repeat, Optional.of(log), count)
                     : Estimate.splitting(scenario, peril, runs, repeat, Optional.of(log), count);
@@ -234,11 +239,12 @@ final class EstimateCommand implements Callable<Integer> {
     private static void print(Scenario scenario, Estimate found, PrintWriter out) {
         var made = Quantity.count(found.runs(), "run");
         if (found.probability() == 0) {
-            out.println(scenario.name() + ": " + found.peril().name() + " was not seen in " + made);
+            out.println(
+                    scenario.name() + ": " + found.peril().name() + " did not occur in " + made);
             found.interval()
                     .ifPresent(interval ->
                             out.println(
-                                    "    it happens in less than %s of runs (confidence 95 %%)"
+                                    "    it occurs in less than %s of runs (95 %% confidence)"
                                             .formatted(interval.percent().getLast())));
         } else {
             out.println(
@@ -251,14 +257,14 @@ final class EstimateCommand implements Callable<Integer> {
                     found.interval()
                             .map(Confidence::percent)
                             .map(ends ->
-                                    "    %s to %s (confidence 95 %%)"
+                                    "    %s to %s (95 %% confidence)"
                                             .formatted(ends.getFirst(), ends.getLast()))
-                            .orElse("    how sure that is needs more than --repeat 1"));
+                            .orElse("    a confidence interval needs --repeat 2 or more"));
             found.worth()
                     .filter(_ -> !found.isPlain())
                     .ifPresent(worth ->
                             out.println(
-                                    "    %s say as much as %s independent ones"
+                                    "    %s are as precise as %s independent runs"
                                             .formatted(made, Quantity.count(worth))));
         }
         for (int i = 0; i < found.steps().size() && !found.isPlain(); i++) {
@@ -273,10 +279,10 @@ final class EstimateCommand implements Callable<Integer> {
         boolean isCertain = found.probability() == 0 || found.probability() == 1;
         if (isCertain && Estimate.isOneRun(scenario)) {
             out.println(
-                    "    %s runs with other seeds were the same, to the nanosecond: nothing that happens depends on chance"
+                    "    %s runs with other seeds were identical to the nanosecond: the scenario does not depend on the seed"
                             .formatted(Estimate.FEW));
         } else if (found.probability() == 0) {
-            out.println("    make more with --runs");
+            out.println("    increase --runs to keep looking");
         }
     }
 

@@ -32,11 +32,11 @@ import java.util.function.BooleanSupplier;
 @Command(
         name = "explain",
         description = {
-            "Explains a failed run: which events led to it, what caused what, and when it was"
-                + " decided. SCENARIO may be a folder of results, or its result.json, or the folder"
-                + " of a search.",
-            "The exit code is 0 if there was something to explain; 2 if the run has no violation, 5"
-                    + " if it differs from the recorded run."
+            "Explains a failed run: the events that led to the failure, their causes and effects,"
+                + " and the point of no return. SCENARIO may also be the results directory of a run"
+                + " or search, or a result.json.",
+            "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
+                    + " if it diverges from the recorded run."
         },
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
@@ -50,19 +50,20 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--counterfactual",
             description =
-                    "Explains only what caused what; both parts if neither or both options are"
-                            + " given.")
+                    "Analyses only causes and effects. With neither or both of --counterfactual and"
+                            + " --no-return, both analyses run.")
     private boolean counterfactual;
 
-    @Option(names = "--no-return", description = "Explains only when it was decided.")
+    @Option(names = "--no-return", description = "Finds only the point of no return.")
     private boolean noReturn;
 
     @Option(
             names = "--window",
             paramLabel = "TIME",
             description =
-                    "The maximum distance of failures of a partition in two runs that count as the"
-                            + " same; the time that the system may take to stabilise if left out.",
+                    "Failures of one shard in two runs count as the same failure if they are at"
+                            + " most this far apart. Default: the time that the system may take to"
+                            + " stabilise.",
             converter = Values.Length.class)
     private Duration window;
 
@@ -71,8 +72,8 @@ final class ExplainCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1000",
             description =
-                    "The maximum number of pairs of causes to try if no single cause matters; 1000"
-                            + " if left out.")
+                    "The maximum number of pairs of causes to try if no single cause is necessary."
+                            + " Default: 1000.")
     private int pairs;
 
     @Option(
@@ -80,15 +81,15 @@ final class ExplainCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "40",
             description =
-                    "How many runs with other random numbers are made from each instant; 40 if left"
-                            + " out.")
+                    "The number of reruns with different random numbers from each point in time."
+                            + " Default: 40.")
     private int rolls;
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "2m",
-            description = "Begins no more runs after this time; 2m if left out.",
+            description = "Starts no new runs after this time. Default: 2m.",
             converter = Values.TimeBudget.class)
     private Duration budget;
 
@@ -96,13 +97,13 @@ final class ExplainCommand implements Callable<Integer> {
             names = "--lines",
             paramLabel = "N",
             defaultValue = "25",
-            description = "The maximum number of lines of the chain of causes; 25 if left out.")
+            description = "The maximum number of lines in the causal chain. Default: 25.")
     private int lines;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the results go; out/SCENARIO/explained if left out.")
+            description = "The output directory. Default: out/SCENARIO/explained.")
     private Path folder;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -127,8 +128,7 @@ final class ExplainCommand implements Callable<Integer> {
         var subject = Subject.of(meant.scenario(), result);
         if (subject.isEmpty()) {
             err.println(
-                    "faultline: there is no violation in %s, so there is nothing to explain"
-                            .formatted(meant.command()));
+                    "faultline: nothing to explain: no violation in %s".formatted(meant.command()));
             return Exit.NOTHING;
         }
         Results.prepare(results(meant));
@@ -137,16 +137,16 @@ final class ExplainCommand implements Callable<Integer> {
 
     private void check() {
         if (rolls < 1) {
-            throw new Misuse("--rolls is 1 or more, but was " + rolls);
+            throw new Misuse("--rolls must be at least 1; got " + rolls);
         }
         if (pairs < 0) {
-            throw new Misuse("--pairs is 0 or more, but was " + pairs);
+            throw new Misuse("--pairs must be at least 0; got " + pairs);
         }
         if (lines < FEWEST_LINES) {
-            throw new Misuse("--lines is " + FEWEST_LINES + " or more, but was " + lines);
+            throw new Misuse("--lines must be at least " + FEWEST_LINES + "; got " + lines);
         }
         if (window != null && !window.isPositive()) {
-            throw new Misuse("--window is more than 0");
+            throw new Misuse("--window must be greater than 0");
         }
     }
 

@@ -19,9 +19,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "export",
         description = {
-            "Prints results that were made before in a format of other programs.",
-            "perfetto is the timeline of a run, for ui.perfetto.dev; prometheus and openmetrics"
-                    + " are what metrics found; csv is every figure of every run."
+            "Exports stored results in a format that other tools read.",
+            "perfetto: the timeline of a run, for ui.perfetto.dev. prometheus and openmetrics: the"
+                    + " metric values. csv: every figure of every run."
         },
         mixinStandardHelpOptions = true)
 final class ExportCommand implements Callable<Integer> {
@@ -29,20 +29,20 @@ final class ExportCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "RESULTS",
-            description = "The folder of a run, a search or a sweep, or a file in it.")
+            description = "The results directory of a run, search or sweep, or a file in it.")
     private Path results;
 
     @Option(
             names = "--format",
             required = true,
             paramLabel = "perfetto|prometheus|openmetrics|csv",
-            description = "The format.")
+            description = "The output format.")
     private Format format;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Where it goes; the standard output if left out.")
+            description = "The output file. Default: standard output.")
     private Path out;
 
     @Spec private CommandSpec spec;
@@ -50,7 +50,7 @@ final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!Files.exists(results)) {
-            throw ScenarioException.missing(results.toString(), "there is no such file or folder");
+            throw ScenarioException.missing(results.toString(), "no such file or directory");
         }
         if (out == null) {
             var printed = new TextStream(spec.commandLine().getOut());

@@ -16,21 +16,22 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
 
     FirstScenario {
         if (shards < 1 || machines < 1 || zones < 1) {
-            throw new IllegalArgumentException("there is at least one shard, machine and zone");
+            throw new IllegalArgumentException(
+                    "--shards, --machines and --zones must each be at least 1");
         }
         if (machines == 1) {
             throw new IllegalArgumentException(
-                    "a single machine has no other to take over from it; take at least 2 shards and"
-                            + " 2 machines");
+                    "a single node has nothing to fail over to; use at least 2 shards and 2"
+                            + " machines");
         }
         if (machines > shards) {
             throw new IllegalArgumentException(
-                    "each machine has a shard, but there are %s machines for %s shards"
+                    "--machines must not exceed --shards, because every node needs a shard; got %s and %s"
                             .formatted(machines, shards));
         }
         if (zones > machines) {
             throw new IllegalArgumentException(
-                    "each zone has a machine, but there are %s zones for %s machines"
+                    "--zones must not exceed --machines, because every zone needs a node; got %s and %s"
                             .formatted(zones, machines));
         }
     }
@@ -40,7 +41,7 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
         var header =
                 """
                 # Written by: %s
-                # What a name here means: ./faultline help topology.nodes
+                # To look up a key: ./faultline help topology.nodes
                 apiVersion: faultline/v2
                 name: %s
                 """
@@ -52,27 +53,27 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
 
     private String withoutPreset() {
         return """
-        about: machines stand still for a moment, and one crashes%s
+        about: nodes pause briefly, and one crashes%s
         topology:
-          partitions: %s # shards: what fails and recovers as a whole
+          partitions: %s # shards: the units that fail and recover
           nodes: %s # machines that the shards run on
           zones: %s
-          network: { latency: 300us..1ms } # one way between two machines
+          network: { latency: 300us..1ms } # one-way latency between two nodes
         protocol:
         %sphases:
           warmup: 30s
-          chaos: %s # with the faults below
-          quiet: %s # without them: it should recover
+          chaos: %s # the faults below are injected
+          quiet: %s # no faults: the system should recover
         faults:
-          - every: 20s # a garbage collection, a slow disk: set it to your longest pause
+          - every: 20s # a GC pause or a slow disk: set 'for' to your longest pause
             for: 1s
             pause: { nodes: { mode: one } }
           - at: %s
             for: %s
-            crash: { nodes: { mode: one } } # a random machine; --seed 2 takes another one
+            crash: { nodes: { mode: one } } # a random node; try --seed 2 for a different choice
         %sexpect:
           eventually: [{ all-healthy: { within: auto } }]
-        thresholds: # no shard is moved because its machine stood still for a moment
+        thresholds: # no shard is moved because its node paused briefly
           "unnecessary.failures{fault:pause}": ["=0"]
         """
                 .formatted(
@@ -94,7 +95,7 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
             kind: heartbeat-timeout
             heartbeat: 1s
             suspect: 3s # silence after which a shard is suspected
-            failure: 5s # and taken for dead: longer than your longest pause and a heartbeat
+            failure: 5s # and declared failed: keep it above your longest pause plus one heartbeat
         """;
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 @Command(
         name = "help",
         description = {
-            "Explains a command, a topic, or anything that scenarios and results name.",
+            "Describes a command, a topic, or any name used in scenarios and results.",
             "For example: faultline help run, help faults, help crash, help network.latency"
         },
         mixinStandardHelpOptions = true)
@@ -41,7 +41,9 @@ final class HelpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "TOPIC",
-            description = "What to explain; commands and topics are listed if left out.")
+            description =
+                    "The command, topic or name to describe. Default: list all commands and"
+                            + " topics.")
     private List<String> words = new ArrayList<>();
 
     @Spec private CommandSpec spec;
@@ -128,7 +130,7 @@ final class HelpCommand implements Callable<Integer> {
                 }
             }
         }
-        return "there is no help on '%s'%s".formatted(name, Names.hint(name, known));
+        return "no help for '%s'%s".formatted(name, Names.hint(name, known));
     }
 
     private static String path(Section section, List<String> row) {

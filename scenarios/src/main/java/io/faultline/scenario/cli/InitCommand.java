@@ -26,9 +26,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "init",
         description = {
-            "Writes a scenario of your system, with comments, ready to run. It asks for what the"
-                + " options leave out. With --program, it writes a folder with a service in Java"
-                + " and a client to put yours in place of.",
+            "Writes a commented, ready-to-run scenario for your system, and prompts for any missing"
+                + " options. With --program, writes a directory with an example Java service and"
+                + " client to replace with your code.",
             "For example: faultline init --like consul --shards 30 --machines 10 --zones 3"
         },
         mixinStandardHelpOptions = true)
@@ -42,8 +42,7 @@ final class InitCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description =
-                    "The file to write, which must not be there yet; my-system.yaml if left out.")
+            description = "The file to write, which must not exist. Default: my-system.yaml.")
     private Path file;
 
     @Option(
@@ -51,39 +50,39 @@ final class InitCommand implements Callable<Integer> {
             paramLabel = "PRESET",
             completionCandidates = PresetNames.class,
             description =
-                    "The real system whose time-outs it has, such as consul; 'faultline scenario"
-                        + " presets' lists them. Without one, the file has time-outs to change.")
+                    "The real system whose timeouts to use, such as consul; 'faultline scenario"
+                            + " presets' lists them. Without it, the file has example timeouts to"
+                            + " edit.")
     private String like;
 
     @Option(
             names = "--shards",
             paramLabel = "N",
             description =
-                    "How many shards there are, or members that store the same; if left out, 30, or"
-                            + " one for each of 3 machines for etcd, mongodb, patroni and"
-                            + " redis-sentinel.")
+                    "The number of shards, or of members that store the same data. Default: 30; for"
+                            + " etcd, mongodb, patroni and redis-sentinel, one on each of 3 nodes.")
     private Integer shards;
 
     @Option(
             names = "--machines",
             paramLabel = "N",
             description =
-                    "How many machines they run on; 10 if left out, or as many as shards if these"
-                            + " are fewer.")
+                    "The number of nodes that run the shards. Default: 10, or the number of shards"
+                            + " if that is lower.")
     private Integer machines;
 
     @Option(
             names = "--zones",
             paramLabel = "N",
-            description = "In how many zones the machines are; 1 if left out.")
+            description = "The number of zones that the nodes are spread over. Default: 1.")
     private Integer zones;
 
     @Option(
             names = "--program",
             description =
-                    "Writes a folder for a program of yours, called FILE, or my-service if left"
-                            + " out: a server, a client, and a scenario in which the server loses"
-                            + " its power.")
+                    "Writes a starter directory named FILE (default: my-service) for testing an"
+                        + " unmodified application: a server, a client, and a scenario that injects"
+                        + " power failures into the server.")
     private boolean program;
 
     @Spec private CommandSpec spec;
@@ -114,13 +113,13 @@ final class InitCommand implements Callable<Integer> {
             file = Path.of(program ? "my-service" : "my-system.yaml");
         }
         if (Files.exists(file)) {
-            throw new Misuse(file + " is there already, and stays as it is; name another file");
+            throw new Misuse(file + " already exists and was not changed; choose another name");
         }
         if (program) {
             if (like != null || shards != null || machines != null || zones != null) {
                 throw new Misuse(
-                        "--program goes without --like, --shards, --machines and --zones, which are"
-                                + " for systems that are described");
+                        "--program must not be combined with --like, --shards, --machines or"
+                                + " --zones, which apply only to modelled systems");
             }
             return next(FirstProgram.write(file));
         }
@@ -145,16 +144,16 @@ final class InitCommand implements Callable<Integer> {
 
     private void ask(BufferedReader terminal) throws IOException {
         if (like == null) {
-            like = answer(terminal, "Which system is it like? " + Presets.names(), "none");
+            like = answer(terminal, "Which system is yours most like? " + Presets.names(), "none");
             like = like.equals("none") ? null : like;
         }
         checkPreset();
         shards = shards == null ? number(terminal, "How many shards?", usualShards()) : shards;
         machines =
                 machines == null
-                        ? number(terminal, "On how many machines?", Math.min(shards, MACHINES))
+                        ? number(terminal, "How many machines?", Math.min(shards, MACHINES))
                         : machines;
-        zones = zones == null ? number(terminal, "In how many zones?", 1) : zones;
+        zones = zones == null ? number(terminal, "How many zones?", 1) : zones;
     }
 
     private int number(BufferedReader terminal, String question, int usual) throws IOException {
@@ -162,7 +161,7 @@ final class InitCommand implements Callable<Integer> {
         try {
             return Integer.parseInt(answer);
         } catch (NumberFormatException _) {
-            throw new Misuse("'" + answer + "' is no whole number");
+            throw new Misuse("the value must be a whole number; got '" + answer + "'");
         }
     }
 
@@ -195,7 +194,7 @@ final class InitCommand implements Callable<Integer> {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "faultline: there is no terminal to ask on, so this is taken: "
+                            "faultline: no terminal to prompt on; using "
                                     + String.join(" ", taken));
         }
     }
@@ -212,8 +211,7 @@ final class InitCommand implements Callable<Integer> {
     private void checkPreset() {
         if (like != null && !Presets.names().contains(like)) {
             throw new Misuse(
-                    "there is no preset '%s'%s"
-                            .formatted(like, Names.known(like, Presets.names())));
+                    "unknown preset '%s'%s".formatted(like, Names.known(like, Presets.names())));
         }
     }
 

@@ -10,7 +10,7 @@ final class Jobs {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "How many runs are made at once; as many as there are cores if left out.")
+            description = "The number of parallel runs. Default: the number of cores.")
     private Integer jobs;
 
     LocalEngine engine() {
@@ -26,7 +26,7 @@ final class Jobs {
     int threads() {
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
         if (threads < 1) {
-            throw new Misuse("--jobs is 1 or more, but was " + threads);
+            throw new Misuse("--jobs must be at least 1; got " + threads);
         }
         return threads;
     }

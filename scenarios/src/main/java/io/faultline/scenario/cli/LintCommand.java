@@ -21,9 +21,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "lint",
         description = {
-            "Finds settings that contradict each other, such as a time-out that is shorter than"
-                    + " what it waits for, without running the scenario.",
-            "The exit code is 4 if there are any."
+            "Finds contradictory settings without running the scenario, such as a timeout that is"
+                    + " shorter than the operation it waits for.",
+            "The exit code is 4 if there is a contradiction."
         },
         mixinStandardHelpOptions = true)
 final class LintCommand implements Callable<Integer> {
@@ -55,7 +55,7 @@ final class LintCommand implements Callable<Integer> {
             found.forEach(contradiction -> print(contradiction, out));
             out.println(
                     found.isEmpty()
-                            ? "%s: no contradictions by %s"
+                            ? "%s: no contradictions (%s checked)"
                                     .formatted(name, Quantity.count(Rule.all().size(), "rule"))
                             : name + ": " + Quantity.count(found.size(), "contradiction"));
         }

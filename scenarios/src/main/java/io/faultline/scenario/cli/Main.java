@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// The command line.
 @Command(
         name = "faultline",
-        description = "Replays failures of partitioned distributed systems in virtual time.%n",
+        description = "Faultline is a deterministic simulator for testing distributed systems.%n",
         versionProvider = Version.class,
         mixinStandardHelpOptions = true,
         subcommands = {
@@ -69,19 +69,20 @@ import java.util.stream.Stream;
         exitCodeList = {
             "0:all expectations held",
             "1:safety was violated",
-            "2:inconclusive: the run did not test what it was made for",
+            "2:inconclusive: the run did not test what it was meant to test",
             "3:liveness was violated",
-            "4:a threshold or a goal was missed, compare has found a regression, lint a"
-                    + " contradiction, or museum an incident that is not as told",
-            "5:a run went differently a second time",
-            "64:wrong use of the command line",
+            "4:a threshold or goal was missed, compare found a regression, lint found a"
+                    + " contradiction, or museum could not reproduce an incident",
+            "5:nondeterminism: a rerun diverged",
+            "64:invalid command line",
             "65:the scenario is invalid, or results are damaged",
             "66:the scenario does not exist",
-            "70:internal error, or an exception in a class of yours",
+            "70:internal error, or an exception in a custom class",
             "74:results could not be written",
-            "78:no Java 25, or a JVM that does not start with its options",
-            "130:interrupted; results up to then are written",
-            "143:terminated, and the same; a second signal ends it at once"
+            "78:Java 25 not found, or the JVM does not start with the given options",
+            "130:interrupted; partial results are written",
+            "143:terminated; partial results are written, unless a second signal forces an"
+                    + " immediate exit"
         },
         footer = {
             "",
@@ -181,7 +182,7 @@ public final class Main implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "a command is missing: try 'run three-regions' or '--help'");
+                spec.commandLine(), "missing command: try 'run three-regions' or '--help'");
     }
 
     private static int misused(ParameterException misuse, String[] arguments) {
@@ -195,7 +196,7 @@ public final class Main implements Runnable {
         if (isNoCommand) {
             var known = commands.getSubcommands().keySet();
             err.println(
-                    "faultline: there is no command '%s'%s"
+                    "faultline: unknown command '%s'%s"
                             .formatted(arguments[0], Names.hint(arguments[0], known)));
         } else {
             err.println("faultline: " + misuse.getMessage());
@@ -224,7 +225,7 @@ public final class Main implements Runnable {
             }
             case OutOfMemoryError _ -> {
                 err.println(
-                        "faultline: there is not enough memory for this; allow more of it with"
+                        "faultline: out of memory; raise the heap limit, for example with"
                                 + " FAULTLINE_JAVA_OPTS=-Xmx8g");
                 yield repeat(err, arguments);
             }
@@ -236,12 +237,11 @@ public final class Main implements Runnable {
                 err.println(
                         OwnCode.culprit(thrown)
                                 .map(place ->
-                                        "faultline: a class of yours threw an exception, at %s:"
+                                        "faultline: a custom class threw an exception at %s:"
                                                 .formatted(place))
                                 .orElse("faultline: internal error; please report it:"));
                 err.println("  " + thrown);
-                stackTrace(thrown)
-                        .ifPresent(file -> err.println("  its stack trace is in " + file));
+                stackTrace(thrown).ifPresent(file -> err.println("  stack trace: " + file));
                 yield repeat(err, arguments);
             }
         };
@@ -252,8 +252,8 @@ public final class Main implements Runnable {
         var why =
                 switch (e) {
                     case AccessDeniedException _ -> "permission denied";
-                    case NoSuchFileException _ -> "there is no such folder";
-                    case FileAlreadyExistsException _ -> "a file is in its place";
+                    case NoSuchFileException _ -> "no such directory";
+                    case FileAlreadyExistsException _ -> "a file with that name already exists";
                     case FileSystemException f when f.getReason() != null -> f.getReason();
                     default -> "";
                 };
@@ -271,7 +271,7 @@ public final class Main implements Runnable {
                                 && Path.of(f.getFile())
                                         .toAbsolutePath()
                                         .startsWith(Path.of(Results.FOLDER).toAbsolutePath());
-        return isOurs ? "; name another folder with --out" : "";
+        return isOurs ? "; choose another directory with --out" : "";
     }
 
     private static int repeat(PrintWriter err, List<String> arguments) {

@@ -22,7 +22,9 @@ import java.util.Map;
 /// `faultline museum`: public incidents as scenarios.
 @Command(
         name = "museum",
-        description = "Public incidents and bug reports as scenarios, each with a fixed twin.",
+        description =
+                "Reproduces public incidents and bug reports as scenarios, each with a fixed"
+                        + " version.",
         mixinStandardHelpOptions = true)
 final class MuseumCommand implements Runnable {
 
@@ -54,12 +56,12 @@ final class MuseumCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new Misuse("a command is missing: list, show, run or verify");
+        throw new Misuse("missing command: list, show, run or verify");
     }
 
     @Command(
             name = "list",
-            description = "Lists the incidents, and the defects of programs.",
+            description = "Lists the incidents, and the bugs found in real applications.",
             mixinStandardHelpOptions = true)
     int list() {
         var out = spec.commandLine().getOut();
@@ -71,14 +73,14 @@ final class MuseumCommand implements Runnable {
     @Command(
             name = "show",
             description =
-                    "Runs the scenario of an incident and its twin, and tells what happened, why,"
-                            + " and what helps. Of a defect of a program, it tells what a search"
-                            + " found.",
+                    "Runs an incident's scenario and its fixed version, and describes what"
+                        + " happened, why, and the fix. For a bug in an application, describes what"
+                        + " a search found.",
             mixinStandardHelpOptions = true)
     int show(
             @Parameters(
                             paramLabel = "NAME",
-                            description = "The incident, or the defect.",
+                            description = "The incident or bug.",
                             completionCandidates = AllNames.class)
                     String name) {
         var museum = Museum.open();
@@ -95,7 +97,8 @@ final class MuseumCommand implements Runnable {
     @Command(
             name = "run",
             description = {
-                "Runs the scenario of an incident, as 'run museum/NAME' does, and names its twin.",
+                "Runs an incident's scenario, like 'run museum/NAME', and prints the command for"
+                        + " its fixed version.",
                 "The exit code is the verdict."
             },
             mixinStandardHelpOptions = true)
@@ -109,8 +112,8 @@ final class MuseumCommand implements Runnable {
                             names = "--seed",
                             paramLabel = "SEED",
                             description =
-                                    "The source of all random numbers, in decimal or 0x…; the"
-                                            + " scenario's own if left out.")
+                                    "The random seed, in decimal or hexadecimal (0x…). Default: the"
+                                            + " scenario's seed.")
                     String seed) {
         var exhibit = Museum.open().find(name);
         var out = spec.commandLine().getOut();
@@ -120,33 +123,33 @@ final class MuseumCommand implements Runnable {
             command.addAll(List.of("--seed", seed));
         }
         int code = Main.run(out, err, command.toArray(String[]::new));
-        err.println("fixed twin: ./faultline run " + exhibit.twin());
+        err.println("fixed version: ./faultline run " + exhibit.twin());
         return code;
     }
 
     @Command(
             name = "verify",
             description = {
-                "Checks that each incident goes wrong as it is told, and that its twin does not,"
-                        + " with several seeds.",
-                "The exit code is 4 if one does not."
+                "Checks with several seeds that each incident fails as described and that its fixed"
+                        + " version passes.",
+                "The exit code is 4 if any of these checks fails."
             },
             mixinStandardHelpOptions = true)
     int verify(
             @Parameters(
                             arity = "0..*",
                             paramLabel = "NAME",
-                            description = "The incidents; all if left out.",
+                            description = "The incidents to verify. Default: all.",
                             completionCandidates = Names.class)
                     List<String> names,
             @Option(
                             names = "--seeds",
                             paramLabel = "N",
                             defaultValue = "10",
-                            description = "With how many seeds, from 1 on; 10 if left out.")
+                            description = "The number of seeds, starting at 1. Default: 10.")
                     int seeds) {
         if (seeds < 1) {
-            throw new Misuse("--seeds is 1 or more, but was " + seeds);
+            throw new Misuse("--seeds must be at least 1; got " + seeds);
         }
         var museum = Museum.open();
         var chosen = names == null ? museum.all() : names.stream().map(museum::find).toList();
@@ -156,7 +159,7 @@ final class MuseumCommand implements Runnable {
             var flaws = exhibit.flaws(seeds);
             out.println(
                     flaws.isEmpty()
-                            ? "✓ %s: %s fails, and its twin holds"
+                            ? "✓ %s: %s fails, and the fixed version passes"
                                     .formatted(exhibit.name(), exhibit.incident().verdict())
                             : "✗ " + exhibit.name());
             flaws.forEach(flaw -> out.println("    " + flaw));
@@ -168,7 +171,7 @@ final class MuseumCommand implements Runnable {
                         .formatted(
                                 Quantity.count(chosen.size(), "incident"),
                                 Quantity.count(seeds, "seed"),
-                                wrong == 0 ? "all as told" : wrong + " not as told"));
+                                wrong == 0 ? "all as described" : wrong + " not as described"));
         return wrong == 0 ? Exit.OK : Exit.MISSED;
     }
 }

@@ -20,8 +20,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "open",
         description = {
-            "Opens the newest page of results in the browser, and prints where it is.",
-            "All results are listed in out/index.html, which can be opened, too."
+            "Opens the newest HTML report in the browser and prints its location.",
+            "out/index.html lists all results and can also be opened."
         },
         mixinStandardHelpOptions = true)
 final class OpenCommand implements Callable<Integer> {
@@ -33,7 +33,7 @@ final class OpenCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "A folder of results, or a page; out if left out.")
+            description = "A results directory or an HTML report. Default: out.")
     private Path place = ResultsIndex.USUAL;
 
     @Spec private CommandSpec spec;
@@ -52,16 +52,16 @@ final class OpenCommand implements Callable<Integer> {
         var page = page();
         if (page.isEmpty()) {
             err.println(
-                    "faultline: %s; this makes one: ./faultline run three-regions"
+                    "faultline: %s; to create a report: ./faultline run three-regions"
                             .formatted(
                                     Files.exists(place)
-                                            ? "there is no page in " + place
-                                            : "there is no " + place));
+                                            ? "no HTML report in " + place
+                                            : place + " does not exist"));
             return Exit.MISSING_SCENARIO;
         }
         spec.commandLine().getOut().println(page.get());
         if (!browser.open(page.get().toAbsolutePath().toString())) {
-            err.println("faultline: no browser can be opened here; open the page yourself");
+            err.println("faultline: cannot start a browser; open the report manually");
         }
         return Exit.OK;
     }

@@ -16,8 +16,8 @@ final class OtherVersions {
     @Option(
             names = "--mix-versions",
             description =
-                    "Goes on with runs that another version of Faultline made, although its model"
-                            + " may differ.")
+                    "Reuses runs from another version of Faultline, even though its model may"
+                            + " differ.")
     private boolean areMixed;
 
     @Spec(Target.MIXEE)
@@ -35,7 +35,7 @@ final class OtherVersions {
             return;
         }
         var said =
-                "the runs in %s were made by %s, and this is faultline %s"
+                "the runs in %s come from %s, but this is faultline %s"
                         .formatted(
                                 folder,
                                 there.versions().isEmpty()
@@ -47,11 +47,14 @@ final class OtherVersions {
                 && (hasPrograms || !there.areReleases())) {
             throw new Misuse(
                     said
-                            + ", whose model may differ; begin anew with --out, or mix them with"
-                            + " --mix-versions");
+                            + ", whose model may differ; start again with --out, or combine them"
+                            + " with --mix-versions");
         }
         spec.commandLine()
                 .getErr()
-                .println("faultline: " + said + "; what was corrected in between differs");
+                .println(
+                        "faultline: "
+                                + said
+                                + "; fixes between these versions may affect the results");
     }
 }

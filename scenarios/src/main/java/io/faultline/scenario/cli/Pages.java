@@ -70,27 +70,34 @@ public final class Pages {
         return List.of(
                 new Page("scenario", "keys of a scenario file", () -> scenarioFiles(settings)),
                 new Page("topology", "nodes, network and buckets", () -> settings.of("topology")),
-                new Page("faults", "faults, and when they happen", () -> settings.of("faults")),
+                new Page("faults", "faults and their timing", () -> settings.of("faults")),
                 new Page("detector", "failure detectors", () -> settings.of("detector")),
+                new Page("recovery", "how failed shards recover", () -> settings.of("recovery")),
                 new Page(
-                        "recovery", "how failed partitions recover", () -> settings.of("recovery")),
-                new Page("leadership", "who is in charge", () -> settings.of("leadership")),
+                        "leadership",
+                        "leader election and handover",
+                        () -> settings.of("leadership")),
+                new Page("protocol", "all other protocol settings", () -> settings.of("protocol")),
+                new Page("workload", "client load", () -> settings.of("workload")),
                 new Page(
-                        "protocol", "all other parts of a protocol", () -> settings.of("protocol")),
-                new Page("workload", "what clients ask for", () -> settings.of("workload")),
-                new Page("actions", "what operators and tests do", () -> settings.of("actions")),
-                new Page("invariants", "what can be expected of a run", Pages::expectations),
-                new Page("diagnoses", "failures that every run is searched for", Pages::diagnoses),
-                new Page("metrics", "what is measured in every run", Pages::metrics),
-                new Page("events", "what can be observed in a run", Pages::events),
+                        "actions",
+                        "scripted operator and test actions",
+                        () -> settings.of("actions")),
+                new Page(
+                        "invariants",
+                        "invariants, guarantees and goals that a run is checked against",
+                        Pages::expectations),
+                new Page(
+                        "diagnoses",
+                        "failure patterns that every run is checked for",
+                        Pages::diagnoses),
+                new Page("metrics", "metrics measured in every run", Pages::metrics),
+                new Page("events", "observations recorded in the trace", Pages::events),
                 new Page("presets", "settings of real systems", Pages::presets),
-                new Page("lint", "settings that must go together", Pages::lint),
+                new Page("lint", "rules that detect contradictory settings", Pages::lint),
                 new Page("commands", "commands, options and exit codes", CommandsText::sections),
-                new Page(
-                        "files",
-                        "files that are written, and their fields",
-                        WrittenFiles::sections),
-                new Page("scenarios", "scenarios that come with the program", Pages::scenarios));
+                new Page("files", "output files and their fields", WrittenFiles::sections),
+                new Page("scenarios", "scenarios bundled with Faultline", Pages::scenarios));
     }
 
     private static List<Section> scenarioFiles(SettingsText settings) {
@@ -101,19 +108,19 @@ public final class Pages {
     private static List<Section> expectations() {
         return List.of(
                 invariants(
-                        "laws",
-                        "They hold in every run, whatever its settings are. A breach is a defect of"
+                        "built-in invariants",
+                        "These hold in every run, regardless of settings. A violation is a bug in"
                                 + " Faultline.",
                         Invariant::isLaw),
                 invariants(
-                        "promises",
-                        "A protocol that acts on a wrong view of the cluster breaks them. `always`,"
-                                + " `breaks` and `tolerates` name them.",
+                        "guarantees",
+                        "A protocol that acts on a wrong view of the cluster can violate these. Use"
+                                + " them in `always`, `breaks` and `tolerates`.",
                         invariant -> !invariant.isLaw()),
                 new Section(
                         "goals",
-                        "`eventually` names them.",
-                        List.of("Goal", "Needs", "Reached when"),
+                        "Use these in `eventually`.",
+                        List.of("Goal", "Requires", "Reached when"),
                         Goal.all().stream()
                                 .map(goal ->
                                         List.of(
@@ -124,9 +131,9 @@ public final class Pages {
                                                 goal.description()))
                                 .toList()),
                 new Section(
-                        "happenings",
-                        "`never` and `sometimes` name them, and [diagnoses](diagnoses.md).",
-                        List.of("Name", "Happens when"),
+                        "occurrences",
+                        "Use these, or [diagnoses](diagnoses.md), in `never` and `sometimes`.",
+                        List.of("Name", "Occurs when"),
                         Arrays.stream(Occurrence.values())
                                 .map(it -> List.of(code(it.label()), SettingsText.definition(it)))
                                 .toList()));
@@ -136,7 +143,7 @@ public final class Pages {
         return new Section(
                 title,
                 text,
-                List.of("Name", "What holds"),
+                List.of("Name", "Condition"),
                 Invariant.all().stream()
                         .filter(which)
                         .map(invariant -> List.of(code(invariant.key()), invariant.description()))
@@ -147,10 +154,11 @@ public final class Pages {
         return List.of(
                 new Section(
                         "diagnoses",
-                        "T is the time of the last disturbance: a fault ended, crashed or restarted"
-                                + " a node, or the script acted. B is the sum of all configured"
-                                + " delays on the slowest way to recovery, and W is 2 · B.",
-                        List.of("Name", "Varieties", "Concerns", "Definition"),
+                        "T is the time of the last disturbance: the end of a fault, a crash or"
+                            + " restart caused by a fault, or a scripted action. B is the sum of"
+                            + " all configured delays on the slowest recovery path, and W is 2 ·"
+                            + " B.",
+                        List.of("Name", "Subtypes", "Concerns", "Definition"),
                         Diagnosis.all().stream()
                                 .map(it ->
                                         List.of(
@@ -167,8 +175,8 @@ public final class Pages {
         return List.of(
                 new Section(
                         "metrics",
-                        "Place stands for the tags `partition`, `node`, `region`, `zone` and"
-                                + " `rack`.",
+                        "In the Tags column, place stands for `partition`, `node`, `region`, `zone`"
+                                + " and `rack`.",
                         List.of("Metric", "Tags", "Meaning"),
                         Metric.all().stream()
                                 .map(metric ->
@@ -179,7 +187,7 @@ public final class Pages {
                                 .toList()),
                 new Section(
                         "tags",
-                        "A tag selects a part of a metric, as in `failures{region:tokyo}`.",
+                        "A tag selects a subset of a metric, as in `failures{region:tokyo}`.",
                         List.of("Tag", "Values", "Meaning"),
                         Arrays.stream(Tag.values())
                                 .map(tag ->
@@ -209,9 +217,7 @@ public final class Pages {
         var families = new LinkedHashMap<String, List<Class<?>>>();
         families.put("observations", records(Observed.class));
         for (var part : Observed.OfPart.class.getPermittedSubclasses()) {
-            families.put(
-                    "observations of " + Kind.name(part).replace("-observed", "") + "s",
-                    records(part));
+            families.put(Kind.name(part).replace("-observed", "") + " observations", records(part));
         }
         return Stream.concat(
                         families.entrySet().stream()
@@ -219,7 +225,7 @@ public final class Pages {
                                         new Section(
                                                 family.getKey(),
                                                 "",
-                                                List.of("Observation", "Parts", "Observed when"),
+                                                List.of("Observation", "Fields", "Observed when"),
                                                 family.getValue().stream()
                                                         .map(Pages::observation)
                                                         .toList())),
@@ -246,8 +252,8 @@ public final class Pages {
     private static Section messages() {
         return new Section(
                 "messages",
-                "Faults of the network can be limited to some of them. A reliable message that is"
-                        + " lost is sent again.",
+                "Network faults can be restricted to specific message kinds. A reliable message is"
+                        + " retransmitted if it is lost.",
                 List.of("Message", "Reliable", "Meaning"),
                 Arrays.stream(MessageKind.values())
                         .map(kind ->
@@ -267,22 +273,22 @@ public final class Pages {
         var formulas = Presets.formulas(name);
         return new Section(
                 name,
-                "%s ([%s](%s)).%s Its documentation: %s. Its source: %s.%s"
+                "%s ([%s](%s)).%s According to its documentation: %s. According to its source code: %s.%s"
                         .formatted(
                                 preset.about(),
                                 preset.version(),
                                 preset.sources().getFirst(),
                                 preset.noticed()
                                         .map(Durations::print)
-                                        .map(" A failure is noticed within %s."::formatted)
+                                        .map(" A failure is detected within %s."::formatted)
                                         .orElse(""),
                                 preset.documented(),
                                 preset.decides().stream().map(Pages::fact).collect(joining("; ")),
                                 preset.missing().isEmpty()
                                         ? ""
-                                        : " Left out: %s."
+                                        : " Not modelled: %s."
                                                 .formatted(String.join("; ", preset.missing()))),
-                List.of("Setting", "Default", "Also", "Decides"),
+                List.of("Setting", "Default", "Aliases", "Determines"),
                 Presets.parameters(name).entrySet().stream()
                         .map(entry ->
                                 List.of(
@@ -316,7 +322,7 @@ public final class Pages {
                 new Section(
                         "rules",
                         "",
-                        List.of("Rule", "What must hold"),
+                        List.of("Rule", "Requirement"),
                         Rule.all().stream()
                                 .map(rule ->
                                         List.of(code(rule.name()), definition(rule.getClass())))
@@ -330,7 +336,8 @@ public final class Pages {
                 .all()
                 .forEach(source -> {
                     int slash = source.name().indexOf('/');
-                    var folder = slash < 0 ? "single scenarios" : source.name().substring(0, slash);
+                    var folder =
+                            slash < 0 ? "standalone scenarios" : source.name().substring(0, slash);
                     folders.merge(
                             folder,
                             List.of(source),

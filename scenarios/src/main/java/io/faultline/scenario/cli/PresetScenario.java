@@ -25,7 +25,7 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
         lines.addAll(protocol());
         if (deployment.storage() != Storage.QUORUMS) {
             lines.add(
-                    "workload: { rate: %s/s, service: 2ms, clients: { timeout: 2s } } # for each shard"
+                    "workload: { rate: %s/s, service: 2ms, clients: { timeout: 2s } } # per shard"
                             .formatted(Math.max(1, 30 / size.shards())));
         }
         lines.addAll(faults());
@@ -66,7 +66,7 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
                     "  buckets: { count: %s, replicas: %s%s } # the data and its replicas"
                             .formatted(size.shards(), replicas(), copies()));
         }
-        lines.add("  network: { latency: 300us..1ms } # one way between two machines");
+        lines.add("  network: { latency: 300us..1ms } # one-way latency between two nodes");
         return lines;
     }
 
@@ -74,7 +74,7 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
         var lines = new ArrayList<String>();
         lines.add("protocol:");
         lines.add(
-                "  preset: %1$s # its timeouts: ./faultline scenario presets %1$s"
+                "  preset: %1$s # list its timeouts: ./faultline scenario presets %1$s"
                         .formatted(preset));
         deployment.protocol().forEach(line -> lines.add("  " + line));
         deployment
@@ -85,7 +85,7 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
                                         .formatted(takes, size.shards())));
         if (deployment.storage() == Storage.QUORUMS) {
             lines.add(
-                    "  replication: { factor: %s%s, timeout: 2s, writes: 5/s, reads: 5/s } # and its clients"
+                    "  replication: { factor: %s%s, timeout: 2s, writes: 5/s, reads: 5/s } # replicas and client load"
                             .formatted(replicas() + 1, copies()));
         }
         return lines;
@@ -98,10 +98,10 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
         outages.add(
                 killsLeader()
                         ? "crash: { nodes: { role: coordinator } } # the current leader"
-                        : "crash: { nodes: { mode: one } } # a random machine; --seed 2 takes"
-                                + " another one");
+                        : "crash: { nodes: { mode: one } } # a random node; try --seed 2 for a"
+                                + " different choice");
         if (hasZones() && killsLeader()) {
-            outages.addFirst("zone-outage: { zones: [z0] } # with the first leader");
+            outages.addFirst("zone-outage: { zones: [z0] } # the zone of the initial leader");
         } else if (hasZones()) {
             outages.add("zone-outage: { zones: [z1] }");
         }
@@ -109,17 +109,16 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
         lines.add("phases:");
         lines.add("  warmup: 30s");
         lines.add(
-                "  chaos: %s # with the faults below"
+                "  chaos: %s # the faults below are injected"
                         .formatted(
                                 print(
                                         down.multipliedBy(2L * outages.size() - 1)
                                                 .plus(FIRST_OUTAGE))));
         lines.add(
-                "  quiet: %s # without them: it should recover"
+                "  quiet: %s # no faults: the system should recover"
                         .formatted(print(down.multipliedBy(2))));
         lines.add("faults:");
-        lines.add(
-                "  - every: 20s # a garbage collection, a slow disk: set it to your longest pause");
+        lines.add("  - every: 20s # a GC pause or a slow disk: set 'for' to your longest pause");
         lines.add("    for: " + print(deployment.pause()));
         lines.add("    within: 0s.." + print(PAUSES));
         lines.add("    pause: { nodes: { mode: one } }");
@@ -135,14 +134,14 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
         var lines = new ArrayList<String>();
         lines.add("expect:");
         lines.add(
-                "  slo: %s # the longest outage that you accept; the default timeouts allow this one"
+                "  slo: %s # the longest acceptable outage; the default timeouts meet this value"
                         .formatted(print(deployment.slo())));
         lines.add("  eventually: [{ all-healthy: { within: auto } }]");
         deployment.tolerates().ifPresent(what -> lines.add("  tolerates: " + what));
         if (hasZones() && deployment.storage() != Storage.STANDBYS) {
             lines.add(
-                    "  tolerates: [live-owners] # work may go to a machine whose loss is not yet"
-                            + " known");
+                    "  tolerates: [live-owners] # work may move to a node whose failure is not yet"
+                            + " detected");
         }
         lines.add("thresholds:");
         deployment
@@ -153,7 +152,7 @@ record PresetScenario(FirstScenario size, String preset, Deployment deployment) 
                                         .formatted(print(longest))));
         if (deployment.storage() == Storage.STANDBYS) {
             lines.add(
-                    "  orphaned.time: [\"max<%s\"] # until a replica serves"
+                    "  orphaned.time: [\"max<%s\"] # the time until a replica takes over"
                             .formatted(print(deployment.slo())));
         }
         lines.add(

@@ -42,16 +42,16 @@ final class ProgressOptions {
             names = "--progress",
             paramLabel = "auto|plain|json|none",
             description =
-                    "How to show progress on the standard error. auto, the default: one line on a"
-                            + " terminal, elsewhere a few lines of text if it takes longer. plain:"
-                            + " lines of text. json: JSON objects.")
+                    "How to show progress on standard error. auto (default): one updating line on a"
+                        + " terminal, otherwise a few lines of text during long commands. plain:"
+                        + " lines of text. json: JSON objects.")
     private Form form;
 
     @Option(
             names = {"-q", "--quiet"},
             description =
-                    "Prints the result and errors only: no progress unless --progress asks for it,"
-                            + " and no hints.")
+                    "Prints only the result and errors: no hints, and no progress unless --progress"
+                            + " is given.")
     private boolean quiet;
 
     @Spec(Target.MIXEE)

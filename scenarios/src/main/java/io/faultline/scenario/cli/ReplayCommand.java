@@ -26,9 +26,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "replay",
         description = {
-            "Repeats a run and prints its events as sentences. SCENARIO may be a folder of results,"
-                    + " or its result.json, or the folder of a search.",
-            "The exit code is the verdict; 5 if the run differs from the recorded one."
+            "Replays a run and prints its events in readable form. SCENARIO may also be the results"
+                    + " directory of a run or search, or a result.json.",
+            "The exit code is the verdict, or 5 if the run diverges from the recorded run."
         },
         mixinStandardHelpOptions = true)
 final class ReplayCommand implements Callable<Integer> {
@@ -40,15 +40,14 @@ final class ReplayCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "TIME",
             description =
-                    "Prints what happened from this virtual time on; from the start if left"
-                            + " out.",
+                    "Prints events from this virtual time onwards. Default: the start of the run.",
             converter = Values.Length.class)
     private Duration from;
 
     @Option(
             names = "--to",
             paramLabel = "TIME",
-            description = "Prints what happened up to this virtual time; to the end if left out.",
+            description = "Prints events up to this virtual time. Default: the end of the run.",
             converter = Values.Length.class)
     private Duration to;
 
@@ -56,20 +55,20 @@ final class ReplayCommand implements Callable<Integer> {
             names = "--fingerprint",
             paramLabel = "HEX",
             description =
-                    "The fingerprint that the run must have, or its first 12 digits or more; that"
-                            + " of the results if left out.")
+                    "The expected fingerprint, or a prefix of at least 12 digits. Default: the"
+                            + " fingerprint in the results.")
     private String fingerprint;
 
     @Option(
             names = "--step",
-            description = "Waits for Enter after each sentence; q prints no more of them.")
+            description = "Waits for Enter after each event; q skips the remaining events.")
     private boolean step;
 
     @Option(
             names = "--allow-vacuous",
             description =
-                    "Ends with 0 although no fault took effect, or an event under 'sometimes' did"
-                            + " not happen.")
+                    "Exits with 0 even if no fault took effect or an event under 'sometimes' did"
+                            + " not occur.")
     private boolean allowVacuous;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -93,7 +92,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (from != null && to != null && from.compareTo(to) > 0) {
-            throw new Misuse("--from is after --to, so nothing lies between them");
+            throw new Misuse("--from must not be later than --to");
         }
         var meant = source.read();
         var expected = expected(meant.fingerprint());
@@ -113,7 +112,7 @@ final class ReplayCommand implements Callable<Integer> {
         print(run, expected, differs);
         if (differs) {
             err.println(
-                    "faultline: the run went differently: its fingerprint is %s, and not %s"
+                    "faultline: the rerun diverged: its fingerprint is %s; expected %s"
                             .formatted(run.result().fingerprint(), expected.get()));
             return Exit.NOT_REPEATABLE;
         }
@@ -130,7 +129,9 @@ final class ReplayCommand implements Callable<Integer> {
         var digits = fingerprint.toLowerCase(Locale.ROOT);
         if (!digits.matches("[0-9a-f]{12,64}")) {
             throw new Misuse(
-                    "a fingerprint has 12 to 64 hexadecimal digits, unlike '" + fingerprint + "'");
+                    "a fingerprint must have 12 to 64 hexadecimal digits; got '"
+                            + fingerprint
+                            + "'");
         }
         return Optional.of(digits);
     }

@@ -46,7 +46,7 @@ final class Results {
         try {
             ResultsIndex.renew(folder);
         } catch (IOException e) {
-            err.println("faultline: out/index.html does not list these results: " + e.getMessage());
+            err.println("faultline: cannot add these results to out/index.html: " + e.getMessage());
         }
     }
 

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// `faultline run`: one scenario, one seed, one verdict.
 @Command(
         name = "run",
-        description = "Runs a scenario and judges it. The exit code is the verdict.",
+        description = "Runs a scenario and checks its expectations. The exit code is the verdict.",
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
 
@@ -48,15 +48,15 @@ final class RunCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "SEED",
             description =
-                    "The source of all random numbers, in decimal or 0x…; the scenario's own if"
-                            + " left out.",
+                    "The random seed, in decimal or hexadecimal (0x…). Default: the scenario's"
+                            + " seed.",
             converter = Values.Seed.class)
     private Long seed;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the results go; out/SCENARIO/FINGERPRINT if left out.")
+            description = "The output directory. Default: out/SCENARIO/FINGERPRINT.")
     private Path folder;
 
     @Option(names = "--json", description = "Prints result.json instead of the summary.")
@@ -65,17 +65,17 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--allow-vacuous",
             description =
-                    "Ends with 0 although no fault took effect, or an event under 'sometimes' did"
-                            + " not happen.")
+                    "Exits with 0 even if no fault took effect or an event under 'sometimes' did"
+                            + " not occur.")
     private boolean allowVacuous;
 
     @Option(
             names = "--junit",
             paramLabel = "FILE",
-            description = "Writes the verdict as JUnit XML to a file of that name, too.")
+            description = "Also writes the verdict to this file as JUnit XML.")
     private Path junit;
 
-    @Option(names = "--no-color", description = "Prints without colours.")
+    @Option(names = "--no-color", description = "Disables coloured output.")
     private boolean noColor;
 
     @Spec private CommandSpec spec;
@@ -89,7 +89,9 @@ final class RunCommand implements Callable<Integer> {
         var err = spec.commandLine().getErr();
         if (folder != null && CampaignFolder.isOne(folder)) {
             throw new Misuse(
-                    folder + " has the runs of a campaign; choose another folder with --out");
+                    folder
+                            + " contains the runs of a search, sweep or tuning; choose another"
+                            + " directory with --out");
         }
         Results.prepare(folder == null ? Results.folder(scenario.name()) : folder);
         var gauge = progress.gauge();
@@ -209,7 +211,7 @@ final class RunCommand implements Callable<Integer> {
         err.println(
                 OwnCode.culprit(failure)
                         .map(place ->
-                                "faultline: a class of yours threw an exception, at " + place + ":")
+                                "faultline: a custom class threw an exception at " + place + ":")
                         .orElse("faultline: internal error; please report it:"));
         err.println("  " + failure.getMessage());
         return Exit.INTERNAL;

@@ -33,8 +33,8 @@ final class RunSource {
             names = "--seed",
             paramLabel = "SEED",
             description =
-                    "The source of all random numbers, in decimal or 0x…; that of the results, or"
-                            + " the scenario's own, if left out.",
+                    "The random seed, in decimal or hexadecimal (0x…). Default: the seed in the"
+                            + " results, or the scenario's seed.",
             converter = Values.Seed.class)
     private Long seed;
 
@@ -66,7 +66,7 @@ final class RunSource {
             var madeBy = before.orElseThrow().madeBy();
             if (madeBy.isAll(Version.text())) {
                 err.println(
-                        "faultline: the run went differently: its fingerprint is %s, and not %s"
+                        "faultline: the rerun diverged: its fingerprint is %s; expected %s"
                                 .formatted(today.fingerprint(), fingerprint().get()));
                 err.println("reproduce: " + command());
                 return true;
@@ -74,8 +74,8 @@ final class RunSource {
             var then = before.get().answer().map(Kind::name).orElse("unknown");
             var now = Kind.name(today.verdict().answer());
             err.println(
-                    "faultline: the run goes differently today: it is %s, and was %s with faultline %s"
-                            .formatted(now, then.equals(now) ? now + ", too," : then, madeBy));
+                    "faultline: the run diverges in this version: its verdict is %s, and was %s with faultline %s"
+                            .formatted(now, then.equals(now) ? "also " + now : then, madeBy));
             return false;
         }
     }
@@ -87,7 +87,7 @@ final class RunSource {
                     if (new File(source.name()).isDirectory()) {
                         throw ScenarioException.missing(
                                 source.name(),
-                                "this folder has results of neither a run nor a search");
+                                "this directory contains no results of a run or search");
                     }
                     var scenario = source.read();
                     return new Meant(
@@ -102,13 +102,13 @@ final class RunSource {
         run.remark().ifPresent(remark -> err.println("faultline: " + remark));
         if (!run.madeBy().isAll(Version.text())) {
             err.println(
-                    "faultline: these results were made by faultline %s, and this is %s"
+                    "faultline: these results come from faultline %s, but this is %s"
                             .formatted(run.madeBy(), Version.text()));
         }
         var scenario = source.read(run.source(), Map.of()).withSeed(run.seed());
         changes(run, scenario)
-                .ifPresent(
-                        it -> err.println("faultline: these results are of another build: " + it));
+                .ifPresent(it ->
+                        err.println("faultline: these results come from a different build: " + it));
         return new Meant(
                 scenario,
                 Optional.of(run).filter(_ -> !source.isChanged()),

@@ -37,12 +37,12 @@ final class SameBuild {
         var changes = stored.flatMap(it -> it.changesIn(atStart));
         if (changes.isPresent()) {
             throw new Misuse(
-                    "the runs in %s are of another build: %s; restore that build, or start again with --out"
+                    "the runs in %s come from a different build: %s; restore that build, or start again with --out"
                             .formatted(results, changes.get()));
         }
         if (stored.isEmpty() && !atStart.files().isEmpty()) {
             err.println(
-                    "faultline: %s does not record which build its runs are of; they count as runs of this one"
+                    "faultline: %s does not record the build of its runs; assuming the current build"
                             .formatted(results));
         }
     }
@@ -64,8 +64,8 @@ final class SameBuild {
         if (changes.isPresent()) {
             atStart.and(atEnd).write(results);
             err.println(
-                    "faultline: these runs may be of different builds, so they are inconclusive:"
-                            + " while they ran, "
+                    "faultline: these runs are inconclusive because they may come from different"
+                            + " builds: while they ran, "
                             + changes.get());
         }
         return changes.isEmpty();

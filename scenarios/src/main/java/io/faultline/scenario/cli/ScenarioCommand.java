@@ -34,10 +34,13 @@ final class ScenarioCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new Misuse("a command is missing: presets, list, show or schema");
+        throw new Misuse("missing command: presets, list, show or schema");
     }
 
-    @Command(name = "list", description = "Lists the catalogue.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "list",
+            description = "Lists the bundled scenarios.",
+            mixinStandardHelpOptions = true)
     int list() {
         var out = spec.commandLine().getOut();
         var catalogue = Catalogue.load();
@@ -52,20 +55,21 @@ final class ScenarioCommand implements Runnable {
 
     @Command(
             name = "show",
-            description = "Shows a scenario as it is written.",
+            description = "Prints the source of a scenario.",
             mixinStandardHelpOptions = true)
     int show(
             @Mixin ScenarioSource source,
             @Option(
                             names = "--resolved",
-                            description = "Shows it as it runs, with every default spelled out.")
+                            description =
+                                    "Prints the resolved scenario, with every default filled in.")
                     boolean resolved,
             @Option(
                             names = "--page",
                             paramLabel = "FILE",
                             description =
-                                    "Writes it to a page instead, with a picture of where each"
-                                            + " node, partition and bucket is.")
+                                    "Writes an HTML report instead, with a diagram of where nodes,"
+                                            + " shards and buckets are placed.")
                     Path page)
             throws IOException {
         var out = spec.commandLine().getOut();
@@ -86,14 +90,14 @@ final class ScenarioCommand implements Runnable {
     @Command(
             name = "presets",
             description =
-                    "Lists the real systems whose settings a scenario can name, or shows one of"
-                            + " them with its sources.",
+                    "Lists the presets (the settings of real systems), or shows one preset with its"
+                            + " sources.",
             mixinStandardHelpOptions = true)
     int presets(
             @Parameters(
                             arity = "0..1",
                             paramLabel = "NAME",
-                            description = "The preset to show; all are listed if left out.")
+                            description = "The preset to show. Default: list all presets.")
                     String name) {
         var out = spec.commandLine().getOut();
         if (name != null) {
@@ -114,8 +118,8 @@ final class ScenarioCommand implements Runnable {
                             arity = "0..1",
                             paramLabel = "VERSION",
                             description =
-                                    "The version of the files; if left out, the newest, whose"
-                                            + " schema takes older files, too.")
+                                    "The scenario format version. Default: the newest, whose schema"
+                                            + " also accepts older files.")
                     String apiVersion) {
         try {
             spec.commandLine()

@@ -43,7 +43,7 @@ final class ScenarioSource {
     @Parameters(
             index = "0",
             paramLabel = "SCENARIO",
-            description = "A scenario of the catalogue by its name, or a file by its path.",
+            description = "The name of a bundled scenario, or the path of a scenario file.",
             completionCandidates = ScenarioNames.class)
     private String scenario;
 
@@ -51,21 +51,22 @@ final class ScenarioSource {
             names = "--set",
             paramLabel = "PATH=VALUE",
             description = {
-                "Changes a setting or a parameter; may be repeated.",
+                "Overrides a setting or parameter; may be repeated.",
                 "For example: --set topology.network.loss=5%%"
             })
     private List<String> sets = new ArrayList<>();
 
     @Option(
             names = "--swarm",
-            description = "The seed draws further faults, as with the key 'swarm' of a scenario.")
+            description =
+                    "Generates additional faults from the seed, like the scenario key 'swarm'.")
     private boolean swarm;
 
     @Option(
             names = "--strict",
             description =
-                    "Nothing may go wrong, whether or not the scenario speaks of it: adds"
-                            + " 'anything' to what it says never happens.")
+                    "Fails the run if anything goes wrong, even if the scenario does not mention"
+                            + " it: adds 'anything' to expect.never.")
     private boolean strict;
 
     @Option(
@@ -73,8 +74,8 @@ final class ScenarioSource {
             paramLabel = "PATH",
             defaultValue = "${env:" + ENVIRONMENT + "}",
             description = {
-                "Jars and folders with classes of your own that the scenario names; that of the"
-                        + " environment, FAULTLINE_CLASSPATH, if left out."
+                "JARs and directories with the custom classes that the scenario uses. Default: the"
+                        + " environment variable FAULTLINE_CLASSPATH."
             })
     private String classPath;
 
@@ -149,7 +150,7 @@ final class ScenarioSource {
             int equals = set.indexOf('=');
             if (equals < 1) {
                 throw new Misuse(
-                        "write --set PATH=VALUE, as in --set protocol.detector.suspect=3s, and not '%s'"
+                        "--set must have the form PATH=VALUE, as in --set protocol.detector.suspect=3s; got '%s'"
                                 .formatted(set));
             }
             all.put(set.substring(0, equals), set.substring(equals + 1));

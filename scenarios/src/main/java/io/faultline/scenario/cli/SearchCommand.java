@@ -37,7 +37,8 @@ import java.util.concurrent.Callable;
         name = "search",
         description = {
             "Runs a scenario with many seeds on all cores, and groups the failures.",
-            "The exit code is the gravest of all runs: 5, 70, 1, 3, 4, 2, 0."
+            "The exit code is the most severe one among all runs, in this order: 5, 70, 1, 3, 4, 2,"
+                    + " 0."
         },
         mixinStandardHelpOptions = true)
 final class SearchCommand implements Callable<Integer> {
@@ -53,15 +54,15 @@ final class SearchCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "SEEDS",
             description =
-                    "The seeds, such as 1..1000, 0x10..0x1f or 7,9; a number by itself is one seed."
-                            + " From 1 on if there is a budget and they are left out.",
+                    "The seeds, such as 1..1000, 0x10..0x1f or 7,9; a single number is one seed."
+                            + " Default with --budget: 1 upwards.",
             converter = Values.SeedSet.class)
     private Seeds seeds;
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
-            description = "Begins no more runs after this time, such as 10m.",
+            description = "Starts no new runs after this time, such as 10m.",
             converter = Values.TimeBudget.class)
     private Duration budget;
 
@@ -69,7 +70,7 @@ final class SearchCommand implements Callable<Integer> {
             names = "--run-timeout",
             paramLabel = "TIME",
             description =
-                    "The real time that one seed may take; a slower one is inconclusive, and"
+                    "The wall-clock time limit per seed; a run that exceeds it is inconclusive, and"
                         + " --resume runs it again. Default for programs: 10m, or --budget if that"
                         + " is less, but at least 1m. Models have no default: limits.events bounds"
                         + " them.",
@@ -80,30 +81,30 @@ final class SearchCommand implements Callable<Integer> {
             names = "--until-stable",
             paramLabel = "N",
             description =
-                    "Ends after N seeds in a row without a new kind of failure or a new combination"
-                            + " of fault and recovery phase.")
+                    "Stops after N consecutive seeds that find no new kind of failure and no new"
+                            + " combination of fault and recovery phase.")
     private Long stable;
 
     @Option(
             names = "--stop-on",
             paramLabel = "first|N|never",
             defaultValue = "never",
-            description = "After how many failures to end; never if left out.")
+            description = "Stops after this number of failures. Default: never.")
     private String stopOn;
 
     @Option(
             names = "--shrink",
             description =
-                    "Shrinks the first failure of each kind, as the command shrink does, and writes"
-                            + " the scenarios and tests to shrunk/ in the folder of results.")
+                    "Shrinks the first failure of each kind, like the shrink command, and writes"
+                            + " the scenarios and tests to shrunk/ in the output directory.")
     private boolean shrink;
 
     @Option(
             names = "--shrink-budget",
             paramLabel = "TIME",
             description =
-                    "With --shrink: the time for all of them, after which it ends with the results"
-                            + " so far; 1m if left out.",
+                    "With --shrink: the total time for shrinking, after which the best results so"
+                            + " far are kept. Default: 1m.",
             converter = Values.TimeBudget.class)
     private Duration shrinkBudget;
 
@@ -112,16 +113,16 @@ final class SearchCommand implements Callable<Integer> {
             paramLabel = "SHARE",
             defaultValue = "5%",
             description =
-                    "The share of runs that are made twice, in different threads and with different"
-                            + " queues of events, and compared; 5%% if left out.",
+                    "The fraction of runs that are checked for determinism by running them twice,"
+                        + " on different threads and with different event queues. Default: 5%%.",
             converter = Values.Share.class)
     private Probability recheck;
 
     @Option(
             names = "--allow-vacuous",
             description =
-                    "Does not end with 2 because of runs in which no fault took effect, or an event"
-                            + " under 'sometimes' did not happen.")
+                    "Does not exit with 2 for runs in which no fault took effect or an event under"
+                            + " 'sometimes' did not occur.")
     private boolean allowVacuous;
 
     @Option(names = "--json", description = "Prints summary.json instead of the summary.")
@@ -132,7 +133,7 @@ final class SearchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (shrinkBudget != null && !shrink) {
-            throw new Misuse("--shrink-budget needs --shrink: without it, nothing is shrunk");
+            throw new Misuse("--shrink-budget requires --shrink");
         }
         var scenario = source.read();
         var plan =
@@ -228,7 +229,7 @@ final class SearchCommand implements Callable<Integer> {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "faultline: %s in %s with other seeds than %s will not be counted"
+                            "faultline: ignoring %s in %s with seeds outside %s"
                                     .formatted(
                                             Quantity.count(others, "earlier run"),
                                             results.path(),
@@ -239,7 +240,8 @@ final class SearchCommand implements Callable<Integer> {
     private Seeds seeds() {
         if (seeds == null && budget == null) {
             throw new Misuse(
-                    "say which seeds, as in --seeds 1..1000, or for how long: --budget 10m");
+                    "search requires seeds, as in --seeds 1..1000, or a time limit, as in --budget"
+                            + " 10m");
         }
         return shards.part(seeds == null ? Seeds.ENDLESS : seeds);
     }
@@ -249,7 +251,7 @@ final class SearchCommand implements Callable<Integer> {
             return OptionalLong.empty();
         }
         if (stable < 1) {
-            throw new Misuse("--until-stable takes 1 or more seeds, but not " + stable);
+            throw new Misuse("--until-stable must be at least 1; got " + stable);
         }
         return OptionalLong.of(stable);
     }
@@ -261,7 +263,7 @@ final class SearchCommand implements Callable<Integer> {
             default -> {
                 if (!stopOn.matches("[1-9][0-9]{0,17}")) {
                     throw new Misuse(
-                            "--stop-on takes first, never or a number of failures, but not '%s'"
+                            "--stop-on must be first, never or a number of failures; got '%s'"
                                     .formatted(stopOn));
                 }
                 yield OptionalLong.of(Long.parseLong(stopOn));

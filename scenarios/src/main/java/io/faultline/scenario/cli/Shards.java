@@ -21,16 +21,17 @@ final class Shards {
             names = "--shard",
             paramLabel = "I/N",
             description =
-                    "Makes one in N of the runs, from the I-th on; 1/4 to 4/4 are all of them.")
+                    "Runs a subset of the seeds: every N-th run, starting with the I-th. 1/4 to 4/4"
+                            + " together cover all runs.")
     private String shard;
 
     @Option(
             names = "--merge",
             paramLabel = "DIR",
             description =
-                    "Takes the runs from the folder of another ${COMMAND-NAME} of the same"
-                            + " scenario, such as a shard, and makes only the missing ones; may be"
-                            + " repeated.")
+                    "Imports the runs from the directory of another ${COMMAND-NAME} of the same"
+                        + " scenario, such as one run with --shard, and executes only the missing"
+                        + " runs; may be repeated.")
     private List<Path> merged = new ArrayList<>();
 
     /// Those of some seeds that this machine runs.
@@ -46,8 +47,7 @@ final class Shards {
         } catch (IllegalArgumentException e) {
             // Said below.
         }
-        throw new Misuse(
-                "--shard takes I/N with I from 1 to N, as in 1/4, but not '" + shard + "'");
+        throw new Misuse("--shard must be I/N with I from 1 to N, as in 1/4; got '" + shard + "'");
     }
 
     /// Begins a campaign, or goes on with it, with the runs from the other folders.
@@ -79,10 +79,10 @@ final class Shards {
     private void check(Path results) throws IOException {
         for (var path : merged) {
             if (!Files.exists(path)) {
-                throw new Misuse("--merge names " + path + ", and there is no such folder");
+                throw new Misuse("--merge must name an existing directory; got " + path);
             }
             if (Files.exists(results) && Files.isSameFile(path, results)) {
-                throw new Misuse("--merge names " + path + ", which is where the results go");
+                throw new Misuse("--merge must not name the output directory; got " + path);
             }
         }
     }

@@ -28,9 +28,9 @@ import java.util.concurrent.atomic.AtomicInteger;
         name = "shrink",
         description = {
             "Finds the smallest scenario with the same failure, and writes it as a scenario file"
-                + " and as a test. SCENARIO may be a folder of results, or its result.json, or the"
-                + " folder of a search.",
-            "The exit code is 0 if there is one; 2 if the run has no violation, 5 if it differs"
+                + " and as a test. SCENARIO may also be the results directory of a run or search,"
+                + " or a result.json.",
+            "The exit code is 0 on success, 2 if the run has no violation, and 5 if it diverges"
                     + " from the recorded run."
         },
         mixinStandardHelpOptions = true)
@@ -44,7 +44,7 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "2m",
-            description = "Ends after this time with the result so far; 2m if left out.",
+            description = "Stops after this time and keeps the best result so far. Default: 2m.",
             converter = Values.TimeBudget.class)
     private Duration budget;
 
@@ -52,14 +52,14 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--keep",
             paramLabel = "PATH",
             description =
-                    "Leaves this part of the scenario as it is, as in protocol.actors; may be"
+                    "Keeps this part of the scenario unchanged, such as protocol.actors; may be"
                             + " repeated.")
     private List<String> left = List.of();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the results go; out/SCENARIO/shrunk if left out.")
+            description = "The output directory. Default: out/SCENARIO/shrunk.")
     private Path folder;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -78,8 +78,7 @@ final class ShrinkCommand implements Callable<Integer> {
         }
         if (Signature.of(first).isClean()) {
             err.println(
-                    "faultline: there is no violation in %s, so there is nothing to shrink"
-                            .formatted(meant.command()));
+                    "faultline: nothing to shrink: no violation in %s".formatted(meant.command()));
             return Exit.NOTHING;
         }
         var results =

@@ -47,8 +47,8 @@ record SparkSubmit(Optional<String> master) {
             return exitCode(builder.start());
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "--engine spark needs Apache Spark 4.2 or later: set SPARK_HOME to its folder,"
-                            + " so that there is "
+                    "--engine spark requires Apache Spark 4.2 or later: set SPARK_HOME to its"
+                            + " directory; expected to find "
                             + command.getFirst(),
                     e);
         }
@@ -107,7 +107,7 @@ record SparkSubmit(Optional<String> master) {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "--engine spark needs %s; ./mvnw -Pspark package -DskipTests makes it in scenarios/spark/target"
+                                "--engine spark requires %s; ./mvnw -Pspark package -DskipTests builds it in scenarios/spark/target"
                                         .formatted(home.resolve(JAR))));
     }
 }

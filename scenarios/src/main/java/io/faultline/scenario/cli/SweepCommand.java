@@ -19,9 +19,10 @@ import java.util.Optional;
 @Command(
         name = "sweep",
         description = {
-            "Runs a scenario with many values of some settings, and the same seeds for each.",
-            "The exit code is 0 whatever the runs find, since that is what a sweep is for; 5 if a"
-                    + " run went differently a second time, 65 if no values fit."
+            "Runs a scenario with many combinations of setting values (cells), using the same seeds"
+                    + " for each.",
+            "The exit code is 0 even if runs fail, because a sweep is exploratory. It is 5 if a"
+                    + " rerun diverged, and 65 if no combination of values is valid."
         },
         mixinStandardHelpOptions = true)
 final class SweepCommand extends CellsCommand {
@@ -35,8 +36,8 @@ final class SweepCommand extends CellsCommand {
             description = {
                 "A setting or parameter and its values; may be repeated. With a preset, the"
                         + " system's own setting names work too.",
-                "PATH=around stands for half of what it is now, the same and double; for each time"
-                        + " in it, if PATH is a group such as protocol.detector.",
+                "PATH=around means half, the same as and double the current value. If PATH is a"
+                        + " group such as protocol.detector, this applies to each duration in it.",
                 "For example: --vary suspect=1s..5s:5 --vary topology.partitions=4,8,16"
             })
     private List<String> vary = new ArrayList<>();
@@ -46,8 +47,7 @@ final class SweepCommand extends CellsCommand {
             paramLabel = "R",
             defaultValue = "10",
             description =
-                    "How many seeds each cell is run with, from the scenario's own on; 10 if left"
-                            + " out.")
+                    "The number of seeds per cell, starting at the scenario's seed. Default: 10.")
     private int repeat;
 
     @Option(

@@ -28,11 +28,11 @@ import java.util.Optional;
 @Command(
         name = "tune",
         description = {
-            "Finds the settings with which a scenario reaches a goal at the least cost, and says"
-                    + " how sure it is that they are better than today's.",
-            "The exit code is 0 if they are, or if today's are the best; 2 if that may be chance,"
-                    + " or if they are worse in something else; 4"
-                    + " if no settings reach the goal."
+            "Finds the settings that meet a goal at the lowest cost, and reports the confidence"
+                    + " that they are better than the current settings.",
+            "The exit code is 0 if they are better or the current settings are already the best; 2"
+                + " if the improvement is not significant or they are worse in another respect; 4"
+                + " if no settings meet the goal."
         },
         mixinStandardHelpOptions = true)
 final class TuneCommand extends CellsCommand {
@@ -41,7 +41,7 @@ final class TuneCommand extends CellsCommand {
             names = "--goal",
             paramLabel = "THRESHOLD",
             description = {
-                "What all runs together have to reach; may be repeated.",
+                "A goal that all runs together must meet; may be repeated.",
                 "For example: --goal 'detection.latency p99<400ms'"
             })
     private List<String> goals = new ArrayList<>();
@@ -52,14 +52,15 @@ final class TuneCommand extends CellsCommand {
             split = ",",
             defaultValue = "mistakes",
             description =
-                    "Of what there shall be as little as possible then; mistakes if left out.")
+                    "The figure to minimise among the settings that meet the goals. Default:"
+                            + " mistakes.")
     private List<String> minimised = new ArrayList<>();
 
     @Option(
             names = "--maximise",
             paramLabel = "METRIC",
             split = ",",
-            description = "Of what there shall be as much as possible, such as health.ratio.")
+            description = "The figure to maximise instead, such as health.ratio.")
     private List<String> maximised = new ArrayList<>();
 
     @Option(
@@ -68,8 +69,9 @@ final class TuneCommand extends CellsCommand {
             description = {
                 "A setting or parameter and its values; may be repeated. With a preset, the"
                         + " system's own setting names work too.",
-                "If left out, protocol.detector=around: each time of the detector at half of what"
-                        + " it is now, the same and double; with a preset, the system's settings.",
+                "Default: protocol.detector=around, which tries each duration of the detector at"
+                    + " half, the same as and double its current value; with a preset, the system's"
+                    + " settings.",
                 "For example: --vary suspect=1s..5s:5 --vary protocol.barrier=around"
             })
     private List<String> vary = new ArrayList<>();
@@ -79,8 +81,8 @@ final class TuneCommand extends CellsCommand {
             paramLabel = "R",
             defaultValue = "20",
             description =
-                    "The maximum of seeds that settings are run with, from the scenario's own on;"
-                            + " 20 if left out.")
+                    "The maximum number of seeds per combination of values, starting at the"
+                            + " scenario's seed. Default: 20.")
     private int repeat;
 
     @Option(
@@ -88,27 +90,28 @@ final class TuneCommand extends CellsCommand {
             paramLabel = "R",
             defaultValue = "50",
             description =
-                    "With how many further seeds the best settings are compared with today's; 50 if"
-                            + " left out.")
+                    "The number of additional seeds used to compare the best settings with the"
+                            + " current settings. Default: 50.")
     private int confirm;
 
     @Option(
             names = "--thorough",
             description =
-                    "Runs all settings with all seeds, also those that miss the goal or cost more.")
+                    "Runs every combination of values with all seeds, including combinations that"
+                            + " miss the goal or cost more.")
     private boolean thorough;
 
     @Option(
             names = "--emit",
             paramLabel = "FILE",
-            description = "Writes the scenario with the best settings to this file, too.")
+            description = "Also writes the scenario with the best settings to this file.")
     private Path emit;
 
     @Override
     public Integer call() throws IOException {
         var scenario = scenario();
         if (confirm < 2) {
-            throw new Misuse("--confirm is 2 or more, but was " + confirm);
+            throw new Misuse("--confirm must be at least 2; got " + confirm);
         }
         var costs =
                 Misuse.ifInvalid(() -> {

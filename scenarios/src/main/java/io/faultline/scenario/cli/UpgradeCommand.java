@@ -22,9 +22,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "upgrade",
         description = {
-            "Prints a scenario of faultline/v1 as one of " + Scenario.API_VERSION + ".",
-            "It gives the same answers: what faultline/v1 assumes where a file says nothing is"
-                    + " written out if runs end otherwise without it. Comments and order stay."
+            "Converts a faultline/v1 scenario to " + Scenario.API_VERSION + " and prints it.",
+            "Verdicts stay the same: a faultline/v1 default is written out explicitly if runs would"
+                    + " end differently without it. Comments and key order are preserved."
         },
         mixinStandardHelpOptions = true)
 final class UpgradeCommand implements Callable<Integer> {
@@ -33,10 +33,12 @@ final class UpgradeCommand implements Callable<Integer> {
 
     @Option(
             names = "--exact",
-            description = "Keeps the runs the same, event by event, and not only their answers.")
+            description = "Preserves every event of the runs, not only their verdicts.")
     private boolean exact;
 
-    @Option(names = "--in-place", description = "Writes into the file instead of printing.")
+    @Option(
+            names = "--in-place",
+            description = "Overwrites the file instead of printing the result.")
     private boolean inPlace;
 
     @Spec private CommandSpec spec;
@@ -45,18 +47,20 @@ final class UpgradeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (source.isChanged()) {
             throw new Misuse(
-                    "a file is upgraded as it is; leave --set, --swarm and --strict out, and use"
-                            + " them with what is printed");
+                    "upgrade does not accept --set, --swarm or --strict; apply them to the upgraded"
+                            + " scenario instead");
         }
         var scenario = source.found();
         if (inPlace && scenario.folder().isEmpty()) {
             throw new Misuse(
-                    "--in-place is for files, and " + scenario.name() + " is of the catalogue");
+                    "--in-place requires a file, but "
+                            + scenario.name()
+                            + " is a bundled scenario");
         }
         var err = spec.commandLine().getErr();
         if (Upgrade.isNewest(scenario)) {
             err.println(
-                    "faultline: %s is of %s already"
+                    "faultline: %s already uses %s"
                             .formatted(scenario.name(), Scenario.API_VERSION));
             if (!inPlace) {
                 spec.commandLine().getOut().print(scenario.text());
@@ -67,7 +71,7 @@ final class UpgradeCommand implements Callable<Integer> {
         upgrade.said()
                 .forEach((path, value) ->
                         err.println(
-                                "faultline: it says %s: %s now, which faultline/v1 assumed"
+                                "faultline: added %s: %s, which was the default in faultline/v1"
                                         .formatted(path, value)));
         if (inPlace) {
             replace(Path.of(scenario.name()).toRealPath(), upgrade.text());

@@ -43,7 +43,7 @@ abstract class Values<T> implements ITypeConverter<T> {
                 var budget = Durations.parse(text);
                 if (budget.isZero()) {
                     throw new IllegalArgumentException(
-                            "'%s' leaves no time; a budget is longer than 0s".formatted(text));
+                            "a budget must be longer than 0s; got '%s'".formatted(text));
                 }
                 return budget;
             });
@@ -76,7 +76,9 @@ abstract class Values<T> implements ITypeConverter<T> {
             } catch (IllegalArgumentException e) {
                 throw isSet(text)
                         ? new IllegalArgumentException(
-                                "'" + text + "' are several seeds; search --seeds runs them")
+                                "the value must be a single seed; got '"
+                                        + text
+                                        + "'; use search --seeds to run several")
                         : e;
             }
         }

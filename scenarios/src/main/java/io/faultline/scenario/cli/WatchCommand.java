@@ -23,10 +23,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "watch",
         description = {
-            "Runs a scenario whenever it is saved, and shows the run in the browser, or what is"
-                    + " wrong with the file, at its lines.",
-            "Files that the scenario names are watched, too. Only browsers on this machine can open"
-                    + " the page. Ctrl-C ends it."
+            "Reruns a scenario whenever it is saved, and shows the report in the browser, or the"
+                    + " file's errors with their line numbers.",
+            "Files that the scenario refers to are also watched. Only browsers on the local machine"
+                    + " can open the report. Press Ctrl-C to stop."
         },
         mixinStandardHelpOptions = true)
 final class WatchCommand implements Callable<Integer> {
@@ -46,8 +46,8 @@ final class WatchCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "SEED",
             description =
-                    "The source of all random numbers, in decimal or 0x…; the scenario's own if"
-                            + " left out.",
+                    "The random seed, in decimal or hexadecimal (0x…). Default: the scenario's"
+                            + " seed.",
             converter = Values.Seed.class)
     private Long seed;
 
@@ -55,7 +55,7 @@ final class WatchCommand implements Callable<Integer> {
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "0",
-            description = "The port of the page; one that is free if left out.")
+            description = "The port on which to serve the report. Default: any free port.")
     private int port;
 
     @Spec private CommandSpec spec;
@@ -71,7 +71,7 @@ final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (port < 0 || port > MOST_PORTS) {
-            throw new Misuse("--port is 1 to " + MOST_PORTS + ", but was " + port);
+            throw new Misuse("--port must be between 1 and " + MOST_PORTS + "; got " + port);
         }
         try (var _ = new Interruption(PATIENCE, Thread.currentThread()::interrupt);
                 var watching = new Watching(subject(), port, Version.text(), this::say)) {
@@ -79,8 +79,7 @@ final class WatchCommand implements Callable<Integer> {
             if (!browser.open(watching.address().toString())) {
                 spec.commandLine()
                         .getErr()
-                        .println(
-                                "faultline: no browser can be opened here; open the page yourself");
+                        .println("faultline: cannot start a browser; open the address manually");
             }
             while (true) {
                 watching.look();
@@ -90,7 +89,7 @@ final class WatchCommand implements Callable<Integer> {
             return Exit.OK;
         } catch (BindException e) {
             throw new Misuse(
-                    "port %s cannot be used: %s; leave --port out for one that is free"
+                    "cannot use port %s: %s; omit --port to use any free port"
                             .formatted(port, e.getMessage()));
         }
     }
@@ -106,13 +105,13 @@ final class WatchCommand implements Callable<Integer> {
         source.source();
         if (Catalogue.load().names().contains(source.name())) {
             throw new Misuse(
-                    "%s comes with Faultline and cannot be changed; save a copy of it first:"
+                    "%s is bundled with Faultline and cannot be edited; save a copy first:"
                                     .formatted(source.name())
                             + " ./faultline scenario show %s > mine.yaml".formatted(source.name()));
         }
         var file = Path.of(source.name());
         if (!Files.isRegularFile(file)) {
-            throw new Misuse(file + " is no file that can be saved");
+            throw new Misuse("watch requires a regular file; got " + file);
         }
         return new Subject(
                 file,

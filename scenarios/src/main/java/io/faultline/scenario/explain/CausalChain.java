@@ -87,10 +87,10 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                             switch (entry.what()) {
                                 case OperationCompleted(var partition, var latency) ->
                                         partition
-                                                + " finishes an operation after "
+                                                + " completes an operation after "
                                                 + Quantity.time(latency.toNanos());
                                 case OperationRejected(var partition) ->
-                                        partition + " refuses an operation";
+                                        partition + " rejects an operation";
                                 case OperationLost(var partition) ->
                                         partition + " loses an operation";
                                 case OfPart part -> PartCauses.sentence(part);
@@ -100,7 +100,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
 
         /// It in a sentence, and how it follows from the step before.
         String text() {
-            return sentence() + (why.isEmpty() ? "" : ", since " + why);
+            return sentence() + (why.isEmpty() ? "" : ", because " + why);
         }
 
         /// What kind of step it is: steps of the same kind are alike.
@@ -384,16 +384,16 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     /// @param most how many lines there may be, 3 or more
     public List<String> lines(int most) {
         var lines = new ArrayList<String>();
-        ground.ifPresent(always -> lines.add(line("all the time", always)));
+        ground.ifPresent(always -> lines.add(line("throughout", always)));
         for (int i = 0; i < steps.size(); ) {
             var round = longestRound(i);
             if (round.times() > 2) {
                 lines.addAll(folded(i, i + round.length()));
                 int last = i + round.length() * round.times() - 1;
                 lines.add(
-                        "                … and so on, "
-                                + Quantity.count(round.times() - 1, "time")
-                                + " more, until "
+                        "                … repeated "
+                                + Quantity.count(round.times() - 1, "more time")
+                                + ", until "
                                 + steps.get(last).entry().time());
                 i = last + 1;
             } else {
@@ -412,7 +412,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         int tail = most - 1 - head;
         var cut = new ArrayList<>(lines.subList(0, head));
         cut.add(
-                "                … %s left out …"
+                "                … %s omitted …"
                         .formatted(Quantity.count(lines.size() - head - tail, "line")));
         cut.addAll(lines.subList(lines.size() - tail, lines.size()));
         return cut;
@@ -459,7 +459,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             if (end - i > 2) {
                 lines.add(line(steps.get(i)));
                 lines.add(
-                        "                … %s more like it, up to the next line"
+                        "                … %s more like this, up to the next line"
                                 .formatted(end - i - 2));
                 lines.add(line(steps.get(end - 1)));
             } else {

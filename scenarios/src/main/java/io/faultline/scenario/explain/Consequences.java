@@ -274,9 +274,9 @@ public record Consequences(
             return "";
         }
         if (node.open()) {
-            return "  (there was no time to see without what it does not happen)";
+            return "  (cause unknown: the time budget ran out)";
         }
-        return "  (without any fault or action, too)";
+        return "  (also occurs without any fault or action)";
     }
 
     private void branches(int parent, String indent, List<String> lines) {
@@ -307,15 +307,15 @@ public record Consequences(
             remarks.append("  (").append(together(id, set)).append(')');
         }
         if (node.joint().size() > MOST_SETS) {
-            remarks.append("  (and so for ")
+            remarks.append("  (likewise for ")
                     .append(node.joint().size() - MOST_SETS)
                     .append(" other sets)");
         }
         if (!needed.isEmpty()) {
-            remarks.append("  (and not without ").append(names(needed)).append(')');
+            remarks.append("  (also requires ").append(names(needed)).append(')');
         }
         if (!node.later().isEmpty()) {
-            remarks.append("  (it would not have lasted without ")
+            remarks.append("  (would not have persisted without ")
                     .append(names(node.later()))
                     .append(')');
         }
@@ -327,11 +327,11 @@ public record Consequences(
         var before = set.stream().filter(cause -> isCause(cause, id)).toList();
         var after = set.stream().filter(cause -> !isCause(cause, id)).toList();
         if (after.isEmpty()) {
-            return "joint: it happens unless " + all(set) + " are taken away";
+            return "joint causes: it occurs unless " + all(set) + " are removed";
         }
         return before.isEmpty()
-                ? "joint: it lasts unless " + all(set) + " are taken away"
-                : "joint: without %s it would have come later, of %s"
+                ? "joint causes: it persists unless " + all(set) + " are removed"
+                : "joint causes: without %s it would have occurred later, caused by %s"
                         .formatted(names(before), names(after));
     }
 

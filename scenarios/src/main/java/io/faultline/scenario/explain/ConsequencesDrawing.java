@@ -44,7 +44,7 @@ record ConsequencesDrawing(Consequences consequences) {
                 String.format(
                         Locale.ROOT,
                         "<svg id=\"cascade\" role=\"img\" width=\"%d\" height=\"%d\" viewBox=\"0 0"
-                                + " %d %d\" font-size=\"12\" aria-label=\"What caused what\">\n",
+                                + " %d %d\" font-size=\"12\" aria-label=\"Causes and effects\">\n",
                         right + MARGIN,
                         (int) Math.ceil(bottom) + MARGIN,
                         right + MARGIN,

@@ -115,7 +115,7 @@ final class Counterfactuals {
                         Optional.of(of(Habit.ELECTIONS, text, entry));
                 case SelfStopped _ -> Optional.of(of(Habit.SELF_STOPS, text, entry));
                 case RequestRepeated _ ->
-                        Optional.of(of(Habit.REPETITIONS, "clients begin to ask again", entry));
+                        Optional.of(of(Habit.REPETITIONS, "clients start retrying", entry));
                 default -> Optional.empty();
             };
         }

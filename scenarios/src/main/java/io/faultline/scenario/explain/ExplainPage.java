@@ -19,21 +19,21 @@ import java.util.Optional;
 public record ExplainPage(ExplainReport report) {
 
     private static final String LOOK_FOR =
-            "For each point, the run is repeated up to that instant and goes on with other random"
-                    + " numbers. The curve is the share of these runs with the same failure. Where"
-                    + " it jumps, the failure was decided. If it is at 100 % from the start, the"
-                    + " failure does not depend on random numbers.";
+            "For each point, the run is replayed up to that time and then continued with different"
+                + " random numbers. The curve shows the fraction of these reruns that have the same"
+                + " failure. A jump marks the point of no return. If the curve is at 100 % from the"
+                + " start, the failure does not depend on the seed.";
 
     private static final String LOOK_FOR_CAUSES =
-            "A line leads from a cause to its effect, which is missing in a run without the cause."
-                + " A dashed line means that only several causes together matter. Rounded boxes are"
-                + " planned faults and actions.%s The thick border marks the failure that is"
-                + " explained. Point at a box for details.";
+            "An arrow leads from a cause to its effect: the effect does not occur in a run without"
+                + " the cause. Dashed arrows mark causes that matter only in combination. Rounded"
+                + " boxes are planned faults and actions.%s The thick border marks the failure"
+                + " being explained. Hover over a box for details.";
 
     private static final String LOOK_FOR_DAMAGE =
-            " Grey boxes are damage: partitions without a fault that failed and were out of"
-                    + " service, or only out of service (dotted border). White boxes are other"
-                    + " failures.";
+            " Grey boxes are collateral damage: shards that no fault targeted but that failed and"
+                + " became unavailable, or only became unavailable (dotted border). White boxes are"
+                + " other failures.";
 
     /// The page.
     public String html() {
@@ -45,23 +45,23 @@ public record ExplainPage(ExplainReport report) {
     private void fill(Html html) {
         var explanation = report.explanation();
         banner(explanation, html);
-        section("What led to it", html);
+        section("Causal chain", html);
         lines(report.chain(), html);
         explanation
                 .consequences()
                 .ifPresent(consequences -> {
-                    section("What caused what", html);
+                    section("Causes and effects", html);
                     tree(consequences, html);
                     numbers(consequences, html);
                 });
         explanation
                 .noReturn()
                 .ifPresent(noReturn -> {
-                    section("When it was decided", html);
+                    section("Point of no return", html);
                     figure(noReturn, html);
                 });
-        section("Repeat the run", html);
-        html.raw("<div class=\"card\"><p>This command repeats the run, event for event:</p>");
+        section("Reproduce the run", html);
+        html.raw("<div class=\"card\"><p>This command reproduces the run, event for event:</p>");
         html.write("<div class=\"command\"><code>%s</code></div></div>\n", report.replay());
     }
 
@@ -96,7 +96,7 @@ public record ExplainPage(ExplainReport report) {
         html.raw("<div class=\"scroll\">" + new ConsequencesDrawing(consequences).svg());
         html.write(
                 "</div>\n"
-                        + "<details><summary>In words</summary><div"
+                        + "<details><summary>As text</summary><div"
                         + " class=\"scroll\"><pre>%s</pre></div></details></figure>\n",
                 String.join("\n", consequences.tree()));
     }
@@ -110,15 +110,15 @@ public record ExplainPage(ExplainReport report) {
         html.raw("<dl class=\"counts\">");
         var numbers = new LinkedHashMap<String, Object>();
         if (isOfPartitions) {
-            numbers.put("damage", consequences.pieces());
-            numbers.put("damage for each fault (R)", twoDigits(consequences.reproduction()));
-            numbers.put("failures that a failure led to", twoDigits(consequences.offspring()));
-            numbers.put("failures one after the other (depth)", consequences.depth());
-            numbers.put("maximum of them at one step (breadth)", consequences.breadth());
-            numbers.put("from first failure to last", time(consequences.spread()));
+            numbers.put("collateral damage", consequences.pieces());
+            numbers.put("damage per fault (R)", twoDigits(consequences.reproduction()));
+            numbers.put("failures caused per failure", twoDigits(consequences.offspring()));
+            numbers.put("longest chain of failures (depth)", consequences.depth());
+            numbers.put("most failures at one step (breadth)", consequences.breadth());
+            numbers.put("time from first to last failure", time(consequences.spread()));
             numbers.put("self-sustaining", consequences.isSelfSustaining() ? "yes" : "no");
-            numbers.put("minimum length of an outage", time(consequences.slo()));
-            numbers.put("maximum distance of equal failures", time(consequences.window()));
+            numbers.put("shortest outage counted", time(consequences.slo()));
+            numbers.put("window for matching failures", time(consequences.window()));
         }
         numbers.put("runs", consequences.runs());
         var pairs = consequences.pairs();
@@ -157,7 +157,7 @@ public record ExplainPage(ExplainReport report) {
     private void figure(NoReturn noReturn, Html html) {
         var drawing = drawing(noReturn);
         html.raw("<figure class=\"card\" id=\"likelihood\">\n<figcaption>");
-        html.raw("<h3>Share of runs that end in the same way</h3><p class=\"look\">");
+        html.raw("<h3>Fraction of reruns with the same outcome</h3><p class=\"look\">");
         html.raw(drawing.isEmpty() ? "" : "<b>What to look for.</b> ");
         html.write("%s</p></figcaption>\n", drawing.lookFor());
         if (!drawing.isEmpty()) {
@@ -188,6 +188,6 @@ public record ExplainPage(ExplainReport report) {
                                         point.confidence().low(),
                                         point.confidence().high()))
                         .toList();
-        return new Likelihood("Share of runs that end in the same way", points).draw(LOOK_FOR);
+        return new Likelihood("Fraction of reruns with the same outcome", points).draw(LOOK_FOR);
     }
 }

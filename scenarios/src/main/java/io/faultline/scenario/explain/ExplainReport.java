@@ -36,13 +36,13 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         text.add(run.scenario() + ", seed " + run.seed() + ": " + subject.name());
         text.add(Quantity.inMilliseconds(subject.finding()));
         text.add("");
-        text.add("What led to it");
+        text.add("Causal chain");
         text.addAll(rounded(chain()));
         explanation
                 .consequences()
                 .ifPresent(consequences -> {
                     text.add("");
-                    text.add("What caused what");
+                    text.add("Causes and effects");
                     text.addAll(rounded(consequences.tree()));
                     text.add("");
                     text.addAll(rounded(numbers(consequences)));
@@ -52,8 +52,8 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                 .ifPresent(noReturn -> {
                     text.add("");
                     text.add(
-                            "How likely the same end was, with other random numbers from a time"
-                                    + " on");
+                            "Point of no return: reruns with different random numbers from a given"
+                                    + " time");
                     text.addAll(table(noReturn));
                     text.addAll(rounded(decided(noReturn)));
                 });
@@ -73,11 +73,11 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                 .map(chain -> {
                     var said = new ArrayList<>(chain.lines(lines));
                     if (!chain.isComplete()) {
-                        said.addFirst("                (no fault is known to have led to this)");
+                        said.addFirst("                (no known fault led to this)");
                     }
                     return (List<String>) said;
                 })
-                .orElse(List.of("                (no observation stands for it)"));
+                .orElse(List.of("                (no observation corresponds to this failure)"));
     }
 
     private List<String> numbers(Consequences consequences) {
@@ -88,8 +88,8 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
             said.add(
                     String.format(
                             Locale.ROOT,
-                            "each failure led to %.2f others; depth %d, breadth %d; from the first"
-                                    + " to the last %s",
+                            "each failure caused %.2f others; depth %d, breadth %d; %s from first"
+                                    + " to last",
                             consequences.offspring(),
                             consequences.depth(),
                             consequences.breadth(),
@@ -103,12 +103,12 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                         .formatted(
                                 Quantity.count(consequences.runs(), "run"),
                                 isOfPartitions
-                                        ? "; a failure recurs if it does within "
+                                        ? "; failures match across runs if within "
                                                 + Quantity.time(consequences.window().toNanos())
                                         : "",
                                 consequences.left() == 0
                                         ? ""
-                                        : "; %s more failures and losses of service were not looked at"
+                                        : "; %s more failures and outages were not analysed"
                                                 .formatted(consequences.left()),
                                 tried(consequences.pairs()),
                                 untried(consequences.complete())));
@@ -122,17 +122,19 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         var slo = Quantity.time(consequences.slo().toNanos());
         var hit = consequences.nodes().stream().filter(node -> !node.hit().isEmpty()).toList();
         if (damage.isEmpty() && hit.stream().anyMatch(Consequences.Node::open)) {
-            said.add("the time ran out before the damage of faults and actions was measured");
+            said.add(
+                    "the time budget ran out before the damage from faults and actions was"
+                            + " measured");
             return said;
         }
         if (damage.isEmpty() && !hit.isEmpty()) {
-            said.add("no damage from faults and actions: the same happens without them");
+            said.add("no damage from faults and actions: the same failures occur without them");
             return said;
         }
         if (damage.isEmpty()) {
             said.add(
-                    "no damage: no partition without a fault failed and went out of service,"
-                            + " or was out of service for more than "
+                    "no collateral damage: no untargeted shard failed and became unavailable, or"
+                            + " was unavailable for more than "
                             + slo);
             return said;
         }
@@ -140,8 +142,8 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         said.add(
                 String.format(
                         Locale.ROOT,
-                        "damage: %d failures, %d outages longer than %s; %.2f for each of"
-                                + " %d faults (R)",
+                        "collateral damage: %d failures, %d outages longer than %s; %.2f for each"
+                                + " of %d faults (R)",
                         failed,
                         consequences.pieces() - failed,
                         slo,
@@ -149,7 +151,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                         consequences.faults()));
         var reach = consequences.reach();
         said.add(
-                "damage so far: %s; partitions hit: %s; it spread for %s"
+                "cumulative damage: %s; shards affected: %s; it spread for %s"
                         .formatted(
                                 IntStream.range(0, reach.size())
                                         .filter(i -> i < MOST_TIMES - 1 || i == reach.size() - 1)
@@ -165,13 +167,13 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                 (consequences.isSelfSustaining()
                                 ? "self-sustaining: damage grows"
                                 : "not self-sustaining: no damage")
-                        + " after the last fault was over at "
+                        + " after the last fault ended at "
                         + consequences.healed());
         return said;
     }
 
     private static String untried(boolean isComplete) {
-        return isComplete ? "" : "; the time was over before all was tried";
+        return isComplete ? "" : "; the time budget ran out before the analysis was complete";
     }
 
     private static String tried(Consequences.Pairs pairs) {
@@ -182,7 +184,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
 
     private static String sentence(FaultAlignment of) {
         var alignment = of.alignment();
-        return "without fault %s: %s%s of the observations that it did not cause are the same; %s of %s random streams were used equally often"
+        return "without fault %s: %s%s of the observations that it did not cause are unchanged; %s of %s random streams were used equally often"
                 .formatted(
                         of.fault(),
                         alignment.diverged().map(at -> "identical up to " + at + "; ").orElse(""),
@@ -193,7 +195,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
 
     private static List<String> table(NoReturn noReturn) {
         var said = new ArrayList<String>();
-        said.add(String.format(Locale.ROOT, "%14s  %9s  %s", "from", "the same", "at 95 %"));
+        said.add(String.format(Locale.ROOT, "%14s  %9s  %s", "from", "same end", "95 % interval"));
         for (var point : noReturn.points()) {
             var interval = point.confidence();
             said.add(
@@ -213,7 +215,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
     /// What decided it, in sentences.
     List<String> decided(NoReturn noReturn) {
         if (noReturn.points().isEmpty()) {
-            return List.of("there was no time to look from a single instant");
+            return List.of("the time budget ran out before any point in time was tested");
         }
         var said = new ArrayList<String>();
         noReturn.steepest(explanation.run().trace())
@@ -222,28 +224,35 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                             said.add(
                                     String.format(
                                             Locale.ROOT,
-                                            "steepest between %s and %s: from %.0f %% to %.0f %%",
+                                            "steepest rise between %s and %s: from %.0f %% to %.0f"
+                                                    + " %%",
                                             rise.before().at(),
                                             rise.after().at(),
                                             100 * rise.before().share(),
                                             100 * rise.after().share()));
                             rise.event()
                                     .map(it ->
-                                            "last before that, " + it.time() + ": " + sentence(it))
+                                            "preceding event, " + it.time() + ": " + sentence(it))
                                     .ifPresent(said::add);
                         },
-                        () -> said.add("the share does not rise: chance did not decide it"));
+                        () ->
+                                said.add(
+                                        "the fraction does not rise: randomness did not decide the"
+                                                + " outcome"));
         said.add(
-                ("each share is of %s runs with other random numbers from the instant on; their"
-                     + " seeds come from the stream explain/rolls of seed %s, the same ones for"
-                     + " each instant; intervals are those of Clopper and Pearson at 95 %%")
+                ("each row is %s reruns with different random numbers from that time on; all rows"
+                     + " use the same seeds, from the stream explain/rolls of seed %s; intervals"
+                     + " are Clopper-Pearson at 95 %%")
                         .formatted(noReturn.points().getFirst().rolls(), explanation.run().seed()));
         said.add(
                 "%s; %s%s"
                         .formatted(
                                 noReturn.settled()
-                                        .map(time -> "from " + time + " on it is 95 % or more")
-                                        .orElse("it is never 95 % or more"),
+                                        .map(time ->
+                                                "the fraction is at least 95 % from "
+                                                        + time
+                                                        + " on")
+                                        .orElse("the fraction never reaches 95 %"),
                                 Quantity.count(noReturn.runs(), "run"),
                                 untried(noReturn.complete())));
         return said;

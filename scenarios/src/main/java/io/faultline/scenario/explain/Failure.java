@@ -51,6 +51,6 @@ public record Failure(PartitionId partition, boolean down, SimTime time, int ind
 
     @Override
     public String toString() {
-        return partition + " is declared failed" + (down ? "" : " by mistake");
+        return partition + " is declared failed" + (down ? "" : " (false positive)");
     }
 }

@@ -55,15 +55,15 @@ final class PartCauses {
             case LeaderSteppedDown(var node, _, var cause) ->
                     switch (cause) {
                         case NO_MAJORITY, LEASE_OVER ->
-                                silence(node, "it hears from too few", effect, trace);
+                                silence(node, "it hears from too few members", effect, trace);
                         case LATER_TERM, DECLARED_FAILED, ANOTHER_LEADS, DISK_ERROR ->
                                 Optional.empty();
                     };
             case SelfStopped(var node, var cause, _)
                     when cause == SelfStopCause.NO_QUORUM || cause == SelfStopCause.LEASE_OVER ->
-                    silence(node, "it hears from too few", effect, trace);
+                    silence(node, "it hears from too few members", effect, trace);
             case MemberAccused(_, var member) ->
-                    silence(member, "no answer comes from " + member, effect, trace);
+                    silence(member, member + " does not respond", effect, trace);
             case RequestRepeated(var partition, _, _) -> trouble(partition, effect, trace);
             case RequestFailed(var partition, _, _, _, var cause)
                     when cause == FailureCause.CIRCUIT_OPEN ->
@@ -94,7 +94,7 @@ final class PartCauses {
                                         || what instanceof LeaderElected elected
                                                 && elected.node().equals(asked.node()));
         if (before.isPresent() && before.get().what() instanceof LeaderFollowed followed) {
-            var why = "nothing is heard of leader " + followed.leader();
+            var why = "leader " + followed.leader() + " is silent";
             return silence(followed.leader(), why, effect, trace);
         }
         return before.filter(entry -> entry.what() instanceof ElectionFailed)
@@ -136,7 +136,7 @@ final class PartCauses {
     /// A partition is late because clients ask it again, if they do.
     static Optional<Reason> repeated(PartitionId partition, Trace.Entry effect, Trace trace) {
         return firstRepetition(partition, effect, trace)
-                .map(entry -> Reason.of(entry, Link.DELAY, "clients ask again and again"));
+                .map(entry -> Reason.of(entry, Link.DELAY, "clients keep retrying"));
     }
 
     /// When the circuit breaker to a partition opened last.
@@ -173,7 +173,7 @@ final class PartCauses {
             PartitionId partition, Trace.Entry effect, Trace trace) {
         return outage(partition, effect, trace)
                 .or(() -> last(trace, effect, what -> what instanceof FaultInjected))
-                .map(entry -> Reason.of(entry, Link.SILENCE, "no answer comes from " + partition));
+                .map(entry -> Reason.of(entry, Link.SILENCE, partition + " does not respond"));
     }
 
     /// With what the member on the node of a partition stopped itself, if it has not returned.
@@ -210,23 +210,23 @@ final class PartCauses {
     static String sentence(OfPart what) {
         return switch (what) {
             case RequestAnswered(var partition, _, _, var attempts) ->
-                    "a client of " + partition + " has its answer at attempt " + attempts;
+                    "a client of " + partition + " gets a response on attempt " + attempts;
             case RequestFailed(var partition, _, _, var attempts, var cause) ->
                     switch (cause) {
                         case CIRCUIT_OPEN ->
-                                "a client may not ask %s: its circuit breaker is open"
+                                "a client cannot call %s: its circuit breaker is open"
                                         .formatted(partition);
                         case BULKHEAD_FULL ->
-                                "a client may not ask %s: too many others wait for it"
+                                "a client cannot call %s: the bulkhead is full"
                                         .formatted(partition);
                         case TIMED_OUT, REFUSED, OUT_OF_BUDGET ->
                                 "a client of " + partition + " gives up after attempt " + attempts;
                     };
             case RequestRepeated(var partition, var attempt, _) ->
-                    "a client asks " + partition + " again, attempt " + attempt;
+                    "a client retries a request to " + partition + ", attempt " + attempt;
             case AnswerUnwanted(var partition, _) ->
-                    partition + " answers a client that no longer waits";
-            case RequestShed(var partition, _) -> partition + " does not do what a client asks for";
+                    partition + " responds to a client that is no longer waiting";
+            case RequestShed(var partition, _) -> partition + " sheds a client request";
             default -> what.toString();
         };
     }

@@ -28,7 +28,10 @@ final class ProgramCauses {
         var lost = Durability.firstLost(trace, effect.index());
         for (int i = lost.orElse(effect.index()); i < effect.index(); i++) {
             if (trace.get(i).what() instanceof FaultInjected) {
-                var why = "it lacks what was acknowledged at " + trace.get(lost.getAsInt()).time();
+                var why =
+                        "a write acknowledged at "
+                                + trace.get(lost.getAsInt()).time()
+                                + " is missing";
                 return Optional.of(Reason.of(trace.get(i), Link.LOSS, why));
             }
         }

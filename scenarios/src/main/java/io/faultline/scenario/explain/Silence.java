@@ -91,8 +91,8 @@ final class Silence {
     /// @param ground what was so all the time and led to it
     record Reason(Optional<Trace.Entry> entry, Link link, String why, Optional<String> ground) {
 
-        static final String NOTHING_HEARD = "nothing is heard of it";
-        static final String THOUGH_UP = NOTHING_HEARD + ", though it is up";
+        static final String NOTHING_HEARD = "it is silent";
+        static final String THOUGH_UP = NOTHING_HEARD + ", although it is up";
 
         static Reason of(Trace.Entry entry, Link link, String why) {
             return new Reason(Optional.of(entry), link, why, Optional.empty());
@@ -215,7 +215,7 @@ final class Silence {
                             Topology.COORDINATOR,
                             Optional.of(MessageKind.BARRIER_RELEASE),
                             MessageKind.BARRIER_ARRIVE,
-                            "its arrival",
+                            "its barrier arrival",
                             effect.time());
             case Reported _ -> {
                 var complaint = complaint(effect, MessageKind.SYNC_FAILED);
@@ -225,7 +225,7 @@ final class Silence {
                         complaint.map(MessageDelivered::from).orElse(Topology.COORDINATOR),
                         Optional.of(MessageKind.GHOST_SYNC),
                         MessageKind.GHOST_ACK,
-                        "its answer",
+                        "its response",
                         before(effect, complaint));
             }
             case StatusChanged _ when handlers.containsKey(effect.actor()) ->
@@ -311,9 +311,9 @@ final class Silence {
         Reason reason(Link link, String who) {
             var how =
                     switch (from.what()) {
-                        case NodePaused _ -> " stood still until ";
+                        case NodePaused _ -> " was paused until ";
                         case PartitionDown(_, var cause) when cause == DownCause.PAUSED ->
-                                " stood still until ";
+                                " was paused until ";
                         case PartitionDown(_, var cause) when cause == DownCause.CUT_OFF ->
                                 " was cut off until ";
                         default -> " was down until ";
@@ -534,7 +534,7 @@ final class Silence {
 
     /// Messages came as usual, and the partition was not heard all the same: the listener is wrong.
     private Reason misjudged(Wait wait, int since, Trace.Entry effect) {
-        var though = ", though the heartbeats of " + wait.partition() + " arrive";
+        var though = ", although heartbeats from " + wait.partition() + " arrive";
         var clock = "the clock of " + wait.listener();
         for (var strike : strikes.latestFirst()) {
             var jump =
@@ -547,7 +547,7 @@ final class Silence {
             }
         }
         var on = on(since, effect);
-        var wrong = wait.listener() + " measures silence wrongly" + though;
+        var wrong = wait.listener() + " measures the silence incorrectly" + though;
         return on.stream()
                 .filter(strike -> strike.does(Impact.CLOCK_RATE))
                 .findFirst()

@@ -77,7 +77,7 @@ public record Subject(String name, String finding, SimTime since, OptionalInt wi
 
     /// What became of it, to be said after its name.
     String fate() {
-        return name.startsWith(BREAKS) ? ", as it was meant to" : " was violated";
+        return name.startsWith(BREAKS) ? ", as expected" : " was violated";
     }
 
     /// Whether another run of the scenario ends in the same way.

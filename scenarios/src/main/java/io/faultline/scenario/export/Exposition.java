@@ -80,7 +80,7 @@ final class Exposition {
         try {
             exposition.read(Fields.read(Files.readString(file)));
         } catch (IllegalArgumentException | ClassCastException | CharacterCodingException e) {
-            throw new DamagedResults(file, "it has no results");
+            throw new DamagedResults(file, "it contains no results");
         }
         var writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
         exposition.print(writer);
@@ -99,9 +99,9 @@ final class Exposition {
                         ScenarioException.missing(
                                 results.toString(),
                                 Files.exists(results.resolve("runs.ndjson"))
-                                        ? "this campaign did not come to its end; go on with"
+                                        ? "this search or sweep did not finish; continue it with"
                                                 + " --resume"
-                                        : "there are no results"));
+                                        : "no results found"));
     }
 
     private void read(Fields results) {
@@ -146,7 +146,7 @@ final class Exposition {
     }
 
     private void runs(SequencedMap<String, String> labels, long clean, long failed, long open) {
-        var family = family("runs", Type.GAUGE, "runs, by how they ended", "runs");
+        var family = family("runs", Type.GAUGE, "runs, by outcome", "runs");
         add(family, "", labels, "ended", "clean", Long.toString(clean));
         add(family, "", labels, "ended", "failed", Long.toString(failed));
         add(family, "", labels, "ended", "inconclusive", Long.toString(open));
@@ -194,7 +194,7 @@ final class Exposition {
 
     private void measurement(String metric, Fields found, SequencedMap<String, String> labels) {
         var known = Metric.all().stream().filter(it -> it.key().equals(metric)).findFirst();
-        var help = known.map(Metric::description).orElse("a metric of one's own");
+        var help = known.map(Metric::description).orElse("a custom metric");
         var name = KNOWN.getOrDefault(metric, identifier(metric));
         if (!found.values().containsKey("n")) {
             boolean counts = known.filter(it -> it.family() == Metric.Family.COUNT).isPresent();

@@ -30,12 +30,12 @@ final class Timeline {
     private static final long SECOND = 1_000_000_000;
     private static final String FAULTS = "faults";
     private static final String NODES = "nodes";
-    private static final String TRUTH = "partitions, in truth";
+    private static final String TRUTH = "shards (ground truth)";
     private static final String LEADERS = "leadership";
     private static final String SYSTEM = "system";
     private static final Track OPERATIONS = new Track(SYSTEM, "operations per second");
     private static final Track ROUNDS = new Track(SYSTEM, "barrier");
-    private static final Track QUORUM = new Track(SYSTEM, "quorum, in truth");
+    private static final Track QUORUM = new Track(SYSTEM, "quorum (ground truth)");
     private static final Map<String, Object> NOTHING = Map.of();
 
     private final Tracks tracks;
@@ -66,7 +66,7 @@ final class Timeline {
             }
             timeline.end();
         } catch (EOFException | ZipException e) {
-            throw new DamagedResults(log, "it cannot be unpacked");
+            throw new DamagedResults(log, "it cannot be decompressed");
         }
     }
 
@@ -84,9 +84,10 @@ final class Timeline {
         throw ScenarioException.missing(
                 results.toString(),
                 Files.exists(folder.resolve("runs.ndjson"))
-                        ? "a timeline is that of one run, and many were made here; ./faultline run"
-                                + " --seed N --out DIR makes one of them again, with its events"
-                        : "there is no " + EVENTS + " of a run");
+                        ? "a timeline requires a single run, but this directory contains many;"
+                                + " ./faultline run --seed N --out DIR reproduces one of them with"
+                                + " its events"
+                        : "no " + EVENTS + " found");
     }
 
     private static BufferedReader lines(Path log) throws IOException {
@@ -110,7 +111,7 @@ final class Timeline {
                 }
             }
         } catch (IllegalArgumentException | ClassCastException e) {
-            throw new DamagedResults(result, "it is no result of a run");
+            throw new DamagedResults(result, "it is not the result of a run");
         }
     }
 
@@ -122,7 +123,7 @@ final class Timeline {
             flushOperations(now);
             tell(event.text("kind"), event.fields("what"), event.text("actor"), now);
         } catch (IllegalArgumentException e) {
-            throw new DamagedResults(log, "line " + number + " is no event");
+            throw new DamagedResults(log, "line " + number + " is not an event");
         }
     }
 
@@ -155,7 +156,7 @@ final class Timeline {
             case "leader-elected" ->
                     tracks.become(
                             new Track(LEADERS, what.text("node")),
-                            "leads, term " + what.number("term"),
+                            "leader, term " + what.number("term"),
                             now,
                             NOTHING);
             case "leader-stepped-down" -> tracks.end(new Track(LEADERS, what.text("node")), now);
@@ -214,7 +215,7 @@ final class Timeline {
         var recoveries = "recoveries by " + who;
         switch (kind) {
             case "status-changed" -> {
-                var track = new Track("partitions, as " + who + " sees them", partition(what));
+                var track = new Track("shards (view of " + who + ")", partition(what));
                 if (what.text("to").equals("healthy")) {
                     tracks.end(track, now);
                 } else {
@@ -249,15 +250,15 @@ final class Timeline {
             case "resumed" -> tracks.end(new Track(SYSTEM, "pauses by " + who), now);
             case "quorum-lost" ->
                     tracks.become(
-                            new Track(SYSTEM, "quorum, as " + who + " sees it"),
+                            new Track(SYSTEM, "quorum (view of " + who + ")"),
                             "none",
                             now,
                             details(what));
             case "quorum-restored" ->
-                    tracks.end(new Track(SYSTEM, "quorum, as " + who + " sees it"), now);
+                    tracks.end(new Track(SYSTEM, "quorum (view of " + who + ")"), now);
             case "mandate-taken" ->
                     tracks.become(
-                            new Track(LEADERS, "mandate"),
+                            new Track(LEADERS, "leadership term"),
                             who + ", term " + what.number("term"),
                             now,
                             NOTHING);

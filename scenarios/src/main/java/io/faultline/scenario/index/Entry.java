@@ -103,7 +103,11 @@ record Entry(Path folder, Kind kind, FileTime time) {
     Outcome outcome() throws IOException {
         if (kind == Kind.UNFINISHED) {
             return new Outcome(
-                    "inconclusive", "unfinished", "", "", "goes on, or can go on with --resume");
+                    "inconclusive",
+                    "unfinished",
+                    "",
+                    "",
+                    "still running, or can be continued with --resume");
         }
         var head = head();
         if (kind == Kind.SHRINK) {
@@ -154,7 +158,7 @@ record Entry(Path folder, Kind kind, FileTime time) {
                                 verdict,
                                 scenario,
                                 seed,
-                                grave.isEmpty() ? "" : "ends badly: " + grave)
+                                grave.isEmpty() ? "" : "severe findings at the end: " + grave)
                         : damaged();
             }
             case SEARCH -> search(fields, scenario, seeds);
@@ -200,12 +204,12 @@ record Entry(Path folder, Kind kind, FileTime time) {
                         "inconclusive",
                         scenario,
                         seeds,
-                        "%s, %s proved nothing"
+                        "%s, %s inconclusive"
                                 .formatted(counts, fields.getOrDefault("runs.inconclusive", "0")));
     }
 
     private static Outcome damaged() {
-        return new Outcome("inconclusive", "damaged", "", "", "the file of results cannot be read");
+        return new Outcome("inconclusive", "damaged", "", "", "the results file cannot be read");
     }
 
     private String head() throws IOException {

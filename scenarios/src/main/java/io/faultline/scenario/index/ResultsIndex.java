@@ -101,17 +101,17 @@ public record ResultsIndex(Path folder) {
                         '≡',
                         "results",
                         "Results",
-                        "of runs and campaigns",
+                        "of runs, searches and sweeps",
                         all == 0
-                                ? "There are none yet."
-                                : Quantity.count(all, "result") + ", the newest first.")
+                                ? "No results yet."
+                                : Quantity.count(all, "result") + ", newest first.")
                 .write(new LinkedHashMap<>(), html);
         if (rows.isEmpty()) {
             return;
         }
         html.raw("<div class=\"card\"><div class=\"scroll\"><table class=\"results\"><thead><tr>");
         html.raw(
-                "<th>Verdict</th><th>Of</th><th>Scenario</th><th>Seeds</th><th></th><th>Folder</th>");
+                "<th>Verdict</th><th>Kind</th><th>Scenario</th><th>Seeds</th><th></th><th>Directory</th>");
         html.raw("<th class=\"number\">Finished (UTC)</th></tr></thead><tbody>\n");
         rows.forEach(row -> row(row, html));
         html.raw("</tbody></table></div>\n");
@@ -158,7 +158,7 @@ public record ResultsIndex(Path folder) {
         try {
             return "." + new URI(null, null, "/" + way, null).getRawPath();
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("a path is always part of an address: " + way, e);
+            throw new IllegalStateException("cannot convert the path to a URI: " + way, e);
         }
     }
 }

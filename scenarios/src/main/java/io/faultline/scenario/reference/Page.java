@@ -19,7 +19,7 @@ public record Page(String name, String about, Supplier<List<Section>> contents) 
 
     /// The page as a file of the manual.
     public String markdown() {
-        return "# %s\n\n%s. `faultline help %s` prints the same.\n"
+        return "# %s\n\n%s. Also available as `faultline help %s`.\n"
                         .formatted(capitalized(name), capitalized(about), name)
                 + sections().stream()
                         .map(section -> "\n" + section.markdown())

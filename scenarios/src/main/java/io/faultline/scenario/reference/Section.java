@@ -24,7 +24,8 @@ public record Section(
         rows = rows.stream().map(List::copyOf).toList();
         int width = columns.size();
         if (rows.stream().anyMatch(row -> row.size() != width)) {
-            throw new IllegalArgumentException(title + " has a row that is no " + columns);
+            throw new IllegalArgumentException(
+                    title + " has a row that does not match the columns " + columns);
         }
     }
 

@@ -70,11 +70,14 @@ final class LocalServer implements AutoCloseable {
             var address = exchange.getRequestURI();
             var maker = Optional.ofNullable(pages.get(address.getPath()));
             if (!isFromHere(exchange)) {
-                refuse(exchange, FORBIDDEN, "This page is for browsers on its own machine.");
+                refuse(
+                        exchange,
+                        FORBIDDEN,
+                        "This report is served only to browsers on the local machine.");
             } else if (!"GET".equals(exchange.getRequestMethod())) {
-                refuse(exchange, WRONG_METHOD, "This page can only be read.");
+                refuse(exchange, WRONG_METHOD, "This report is read-only.");
             } else if (maker.isEmpty()) {
-                refuse(exchange, NOT_FOUND, "There is no such page.");
+                refuse(exchange, NOT_FOUND, "Not found.");
             } else {
                 var query = Optional.ofNullable(address.getQuery()).orElse("");
                 send(exchange, OK, maker.get().make(query));

@@ -132,14 +132,10 @@ final class Reruns implements AutoCloseable {
         } catch (CancellationException _) {
             // Something newer runs.
         } catch (ScenarioException e) {
-            fail(
-                    e.isMissing()
-                            ? "There is nothing to run"
-                            : "The scenario cannot be run as it is written",
-                    e.problems());
+            fail(e.isMissing() ? "Scenario not found" : "The scenario is invalid", e.problems());
         } catch (RuntimeException | Error e) {
             fail(
-                    "The run broke down",
+                    "The run failed with an exception",
                     List.of(new Problem(subject.file().toString(), 0, 0, e.toString(), "")));
         }
     }
@@ -198,7 +194,7 @@ final class Reruns implements AutoCloseable {
                 return before.then(
                         "violated",
                         headline,
-                        before.runs() > 0 ? "below is the last run" : "",
+                        before.runs() > 0 ? "the previous run is shown below" : "",
                         problems);
             });
             problems.forEach(problem -> said.accept(problem.withExcerpt()));
@@ -273,7 +269,7 @@ final class Reruns implements AutoCloseable {
         synchronized String progress() {
             var seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / 1e9);
             if (isOver) {
-                return "judging, after " + seconds;
+                return "checking, after " + seconds;
             }
             return simulation
                             .map(Running::progress)

@@ -14,16 +14,15 @@ import java.nio.file.Path;
 
 /// Foresees failures by gradient boosted trees that [Training] has fitted to the telemetry of other
 /// runs.
-public record FittedModel(
-        @Setting("the file with the model, as Training has written it") String file)
+public record FittedModel(@Setting("the model file written by Training") String file)
         implements OwnPredictor {
 
     public FittedModel {
         if (!Files.isReadable(Path.of(file))) {
             throw new IllegalArgumentException(
-                    "there is no model in '"
+                    "no model found in '"
                             + file
-                            + "'; io.faultline.xgboost.Training writes one");
+                            + "'; create one with io.faultline.xgboost.Training");
         }
     }
 
@@ -35,7 +34,8 @@ public record FittedModel(
             model.setParam("nthread", 1);
             return telemetry -> risk(model, telemetry);
         } catch (XGBoostError e) {
-            throw new IllegalArgumentException("'" + file + "' is no model: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "'" + file + "' is not a valid model: " + e.getMessage(), e);
         }
     }
 

@@ -87,10 +87,10 @@ public final class Training {
     static Booster fit(List<Example> examples) throws XGBoostError {
         if (examples.stream().map(Example::fails).distinct().count() < 2) {
             throw new IllegalArgumentException(
-                    "nothing can be learnt from "
+                    "cannot train on "
                             + examples.size()
-                            + " examples, of which all fail or none; the scenario needs crashes or"
-                            + " wipes at known times");
+                            + " examples, because either all or none precede a failure; the"
+                            + " scenario must have crashes or wipes at known times");
         }
         var features = new float[examples.size() * Example.FEATURES];
         var labels = new float[examples.size()];
