@@ -66,7 +66,7 @@ public final class CampaignHtml {
                     about,
                     "Unfinished",
                     name,
-                    howFar + ". This page shows what is known so far, and renews itself.");
+                    howFar + ". This report shows the results so far and refreshes automatically.");
         }
 
         /// Writes it.
@@ -122,7 +122,7 @@ public final class CampaignHtml {
         var keys = figures.stream().map(name -> name.replaceFirst("[{ ].*", "")).toList();
         var metrics = Metric.all().stream().filter(it -> keys.contains(it.key())).toList();
         if (!metrics.isEmpty()) {
-            html.raw("<details><summary>What these figures mean</summary><dl class=\"meanings\">");
+            html.raw("<details><summary>Metric definitions</summary><dl class=\"meanings\">");
             for (var metric : metrics) {
                 html.raw("<dt><code>");
                 html.text(metric.key());

@@ -69,7 +69,7 @@ public record HtmlReport() implements Report {
         section("when", "Timeline", html);
         // The script fills it, and closes what shows the same without one.
         html.raw("<div class=\"card live\" id=\"live\" hidden></div>\n");
-        html.raw("<details id=\"fixed\" open><summary>The same as a fixed picture</summary>\n");
+        html.raw("<details id=\"fixed\" open><summary>Static timeline</summary>\n");
         figure(figures.get(0), result, html);
         html.raw("</details>\n");
         cluster.ifPresent(map -> new ClusterCard(map, times(result)).write(html));
@@ -102,13 +102,11 @@ public record HtmlReport() implements Report {
         result.reason()
                 .ifPresentOrElse(
                         reason -> reason(reason, times, html),
-                        () ->
-                                html.element(
-                                        "p", "Every expectation was put to the test, and held."));
+                        () -> html.element("p", "Every expectation was exercised and held."));
         var grave = Finding.grave(result.findings(), result.outcome().clock());
         if (!grave.isEmpty()) {
             found(
-                    "The run ends badly:",
+                    "Unresolved at the end of the run:",
                     String.join("; ", grave.stream().map(Finding::inShort).toList()),
                     times,
                     html);
@@ -132,7 +130,7 @@ public record HtmlReport() implements Report {
     private static void reason(Judgement reason, Instants times, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> <code>%s</code>. %s.</p>\n",
-                reason.answer() == Answer.VIOLATED ? "Asked for:" : "Left open:",
+                reason.answer() == Answer.VIOLATED ? "Violated:" : "Inconclusive:",
                 reason.name(),
                 times.in(Html.capital(reason.remark())));
     }
@@ -152,7 +150,7 @@ public record HtmlReport() implements Report {
         facts.put("Observations", Quantity.count(result.trace().size()));
         facts.put("Exit code", Integer.toString(result.verdict().exitCode()));
         facts.put("Version", result.version());
-        result.authority().ifPresent(who -> facts.put("As seen by", who));
+        result.authority().ifPresent(who -> facts.put("Viewpoint", who));
         html.raw("<dl class=\"facts\">");
         facts.forEach(
                 (name, value) -> html.write("<div><dt>%s</dt><dd>%s</dd></div>", name, value));
@@ -187,7 +185,7 @@ public record HtmlReport() implements Report {
     private static void judgements(List<Judgement> judgements, Result result, Html html) {
         var meaning = new Meaning(result.definitions());
         var times = times(result);
-        html.raw("<div class=\"scroll\"><table class=\"judgements\"><thead><tr><th>Answer</th>");
+        html.raw("<div class=\"scroll\"><table class=\"judgements\"><thead><tr><th>Result</th>");
         html.raw("<th>Expectation</th><th>Concern</th><th>Finding</th></tr></thead><tbody>\n");
         for (var judgement : judgements) {
             var answer = Kind.name(judgement.answer());
@@ -229,11 +227,13 @@ public record HtmlReport() implements Report {
             findings(indices, result, html);
             html.raw("</div>\n");
         }
-        html.raw("<p class=\"note\">Every run is searched for failures, whatever its scenario");
-        html.raw(" expects; the worst for users come first. What the scenario does not speak of");
-        html.raw(" does not count against the run. The timeline has the same numbers. B is the");
-        html.raw(" longest time that a recovery may take with these settings; <code>result.json");
-        html.raw("</code> has the certificates in full.</p>\n");
+        html.raw(
+                "<p class=\"note\">Faultline checks every run for known failure patterns and"
+                        + " lists");
+        html.raw(" the most severe first. A finding affects the verdict only if the scenario");
+        html.raw(" has an expectation about it. The timeline uses the same numbers. B is the");
+        html.raw(" upper bound on recovery time with these settings. <code>result.json");
+        html.raw("</code> contains the full certificates.</p>\n");
     }
 
     private static void threadFailures(Result result, Html html) {
@@ -256,8 +256,9 @@ public record HtmlReport() implements Report {
     /// How a scenario speaks of what was found.
     private static void speaking(Found found, Html html) {
         html.raw("<p class=\"speak\">");
-        found.asks().ifPresent(line -> html.write("Not wanted? <code>%s</code> ", line));
-        html.write("Accepted? <code>%s</code> under <code>expect</code></p>\n", found.accepts());
+        found.asks().ifPresent(line -> html.write("To fail on it: <code>%s</code> ", line));
+        html.write(
+                "To accept it: <code>%s</code> under <code>expect</code></p>\n", found.accepts());
     }
 
     /// The findings of one kind.
@@ -314,7 +315,7 @@ public record HtmlReport() implements Report {
     private static void facts(List<Fact> facts, Result result, Html html) {
         html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr>");
         html.raw("<th class=\"number\">Time</th><th class=\"number\">Entry</th><th>Fact</th>");
-        html.raw("<th>What was observed</th></tr></thead><tbody>\n");
+        html.raw("<th>Observation</th></tr></thead><tbody>\n");
         for (var fact : facts) {
             var entry = result.trace().get(fact.entry());
             html.raw("<tr>");
@@ -339,7 +340,7 @@ public record HtmlReport() implements Report {
         html.write(
                 "%s%s</p></figcaption>\n",
                 drawing.lookFor(),
-                result.authority().map(who -> " As " + who + " sees it.").orElse(""));
+                result.authority().map(who -> " Shows the view of " + who + ".").orElse(""));
         if (drawing.isEmpty()) {
             html.raw("</figure>\n");
             return;
@@ -354,17 +355,17 @@ public record HtmlReport() implements Report {
                     result.scenario(), result.seed(), figure.name());
             html.raw(Base64.getEncoder().encodeToString(csv) + "\">Download the data (CSV)</a>");
         } else {
-            html.raw("<span>The data behind it are too many for a page; <code>events.ndjson");
-            html.raw("</code> has them.</span>");
+            html.raw("<span>The data is too large to embed; see <code>events.ndjson");
+            html.raw("</code>.</span>");
         }
-        html.write("<span>Made by <code>%s</code></span></p>\n</figure>\n", result.replay());
+        html.write("<span>Generated by <code>%s</code></span></p>\n</figure>\n", result.replay());
     }
 
     private static void alerts(List<Alert> alerts, Instants times, Html html) {
         if (alerts.isEmpty()) {
             return;
         }
-        html.raw("<div class=\"card\" id=\"alerts\"><h3>Alerts of the monitor</h3>");
+        html.raw("<div class=\"card\" id=\"alerts\"><h3>Monitor alerts</h3>");
         html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr><th>Alert</th>");
         html.raw("<th>Reading</th><th class=\"number\">Raised</th>");
         html.raw("<th class=\"number\">Cleared</th></tr></thead><tbody>\n");
@@ -414,22 +415,21 @@ public record HtmlReport() implements Report {
         html.raw("Filter, for example P3 or recovery\" aria-label=\"Filter events\">");
         html.write(
                 "<span id=\"shown\" role=\"status\">%s%s</span></div>\n",
-                Quantity.count(all, "event"),
-                left == 0 ? "" : ", " + MAX_EVENTS + " of them on this page");
+                Quantity.count(all, "event"), left == 0 ? "" : ", " + MAX_EVENTS + " shown");
         html.raw("<div class=\"scroll tall\"><table class=\"events\" id=\"events\">");
         html.raw("<thead><tr><th class=\"number\">Time</th><th>Topic</th><th>Event</th>");
         html.raw("<th>Actor</th></tr></thead><tbody>\n");
         first.forEach(entry -> row(entry, times(result), html));
         if (left > 0) {
             html.write(
-                    "<tr class=\"cut\"><td colspan=\"4\">… %s %s not on this page; events.ndjson"
-                            + " has all …</td></tr>\n",
+                    "<tr class=\"cut\"><td colspan=\"4\">… %s %s omitted; see events.ndjson"
+                            + " …</td></tr>\n",
                     Quantity.count(left, "event"), left == 1 ? "is" : "are");
         }
         last.forEach(entry -> row(entry, times(result), html));
         html.raw("</tbody></table></div>\n<div id=\"leftout\"></div>\n");
-        html.raw("<p class=\"note\">Messages, operations and rounds that went well are left out");
-        html.raw(" here; the file <code>events.ndjson</code> has everything.</p>\n");
+        html.raw("<p class=\"note\">Successful messages, operations and rounds are omitted");
+        html.raw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
     }
 
     private static void row(Trace.Entry entry, Instants times, Html html) {
@@ -442,14 +442,14 @@ public record HtmlReport() implements Report {
     }
 
     private static void next(Result result, Html html) {
-        section("next", "Repeat the run", html);
-        html.raw("<div class=\"card\"><p>This command repeats the run, event for event:</p>");
+        section("next", "Reproduce the run", html);
+        html.raw("<div class=\"card\"><p>This command reproduces the run exactly:</p>");
         html.write("<div class=\"command\"><code id=\"command\">%s</code>", result.replay());
         html.raw("<button type=\"button\" id=\"copy\" hidden>Copy</button></div>\n");
-        html.raw("<p class=\"note\">The same version with the same seed ends with the same");
-        html.raw(" fingerprint. Beside this page: <code>result.json</code> has every number,");
-        html.raw(" <code>events.ndjson</code> every observation, <code>hist/</code> the");
-        html.raw(" distributions.</p></div>\n");
+        html.raw("<p class=\"note\">The same Faultline version and seed always produce the same");
+        html.raw(" fingerprint. In this directory, <code>result.json</code> contains all metrics,");
+        html.raw(" <code>events.ndjson</code> all observations and <code>hist/</code> the");
+        html.raw(" histograms.</p></div>\n");
     }
 
     private static void section(String id, String title, Html html) {

@@ -48,7 +48,7 @@ public record JUnitXml() implements Report {
             xml.writeEndDocument();
             xml.close();
         } catch (XMLStreamException e) {
-            throw new IllegalStateException("cannot write XML into a text", e);
+            throw new IllegalStateException("cannot write XML to a string", e);
         }
         return text.toString();
     }

@@ -33,7 +33,7 @@ record Meaning(Map<String, String> others) {
         try {
             return Occurrence.class.getField(it.name()).getAnnotation(Definition.class).value();
         } catch (NoSuchFieldException e) {
-            throw new AssertionError("a constant is a field", e);
+            throw new AssertionError("every enum constant must have a field", e);
         }
     }
 

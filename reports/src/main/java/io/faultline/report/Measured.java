@@ -42,7 +42,7 @@ final class Measured {
 
     private void begin(String title) {
         html.raw("<div class=\"card\"><h3>" + title + "</h3>");
-        html.raw("<p class=\"look\">A click on a name says what it means.</p>");
+        html.raw("<p class=\"look\">Click a name to see its definition.</p>");
     }
 
     private void latencies() {
@@ -100,7 +100,7 @@ final class Measured {
         begin("Counts");
         counts(values, false);
         if (values.values().stream().anyMatch(NONE::contains)) {
-            html.raw("<details><summary>Counts that are 0, or of which nothing is known</summary>");
+            html.raw("<details><summary>Counts that are zero or were not measured</summary>");
             counts(values, true);
             html.raw("</details>\n");
         }
@@ -126,7 +126,8 @@ final class Measured {
             case Frequency rate when rate.isEmpty() -> "–";
             case Frequency rate ->
                     Quantity.rate(rate.aDay()) + ", at most " + Quantity.rate(rate.mostADay());
-            case Samples _ -> throw new IllegalArgumentException("samples are no single value");
+            case Samples _ ->
+                    throw new IllegalArgumentException("a distribution has no single value");
         };
     }
 

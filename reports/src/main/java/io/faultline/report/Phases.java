@@ -9,8 +9,8 @@ public record Phases(SimTime chaos, SimTime quiet, SimTime verify, SimTime end) 
     public Phases {
         if (chaos.isAfter(quiet) || quiet.isAfter(verify) || verify.isAfter(end)) {
             throw new IllegalArgumentException(
-                    ("chaos, quiet, verify and end must follow each other, but are at %s,"
-                                    + " %s, %s and %s")
+                    ("chaos, quiet, verify and end must be in chronological order; got %s, %s, %s"
+                                    + " and %s")
                             .formatted(chaos, quiet, verify, end));
         }
     }

@@ -26,8 +26,8 @@ public record ReproNote() implements Report {
         return String.format(
                 Locale.ROOT,
                 """
-                # Repeats a run of Faultline. From any folder: sh PATH/OF/repro.txt
-                # In the folder of this file, the last line is enough.
+                # Reproduces a Faultline run. From any directory: sh PATH/TO/repro.txt
+                # From this file's directory, the last line is enough.
                 #
                 # scenario     %s
                 # seed         %d
@@ -35,7 +35,7 @@ public record ReproNote() implements Report {
                 # verdict      %s, exit code %d
                 # version      %s
                 #
-                # The same version repeats the run exactly: it ends with the same fingerprint.
+                # The same version reproduces the run exactly, with the same fingerprint.
 
                 cd -P "$(dirname "$0")" || exit
                 (cd -P %s && %s)

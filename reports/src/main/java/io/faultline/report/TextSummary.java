@@ -90,7 +90,7 @@ public record TextSummary(boolean colour) {
                 .filter(found -> found.harm() == Harm.DATA)
                 .findFirst()
                 .map(found ->
-                        "data is lost or wrong (%s at %s)".formatted(found.name(), found.from()));
+                        "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));
     }
 
     private static Optional<String> uncaught(List<ThreadFailure> failures) {
@@ -112,15 +112,13 @@ public record TextSummary(boolean colour) {
         lines.add("  seed " + result.seed() + ", fingerprint " + result.fingerprint());
         var outcome = result.outcome();
         lines.add(
-                "  %s of virtual time (%s), %s, of which observed: %s%s"
+                "  %s of virtual time (%s), %s, %s%s"
                         .formatted(
                                 Quantity.inMilliseconds(outcome.clock().toString()),
                                 ending(outcome.ending()),
                                 Quantity.count(outcome.events(), "event"),
-                                Quantity.count(result.trace().size()),
-                                result.authority()
-                                        .map(who -> ", as " + who + " sees it")
-                                        .orElse("")));
+                                Quantity.count(result.trace().size(), "observation"),
+                                result.authority().map(who -> ", as seen by " + who).orElse("")));
         if (result.verdict().answer() != Answer.HELD) {
             lines.add("reproduce: " + result.replay());
         }
@@ -128,11 +126,11 @@ public record TextSummary(boolean colour) {
 
     static String ending(Outcome.Ending ending) {
         return switch (ending) {
-            case EXHAUSTED -> "nothing was left to happen";
-            case END_TIME -> "the end time was reached";
-            case STOPPED -> "the run was stopped";
-            case INTERRUPTED -> "the run was interrupted";
-            case BUDGET -> "the budget of events was used up";
+            case EXHAUSTED -> "no events left";
+            case END_TIME -> "end time reached";
+            case STOPPED -> "stopped";
+            case INTERRUPTED -> "interrupted";
+            case BUDGET -> "event limit reached";
         };
     }
 
@@ -188,12 +186,12 @@ public record TextSummary(boolean colour) {
         boolean all = found.size() <= MAX_FOUND;
         for (var one : found.subList(0, all ? found.size() : MAX_FOUND - 1)) {
             lines.add("  found  " + Quantity.inMilliseconds(one.sentence()));
-            var asks = one.asks().map(line -> "not wanted? " + line + "   ").orElse("");
-            lines.add("         " + asks + "accepted? " + one.accepts());
+            var asks = one.asks().map(line -> "to fail on it: " + line + "   ").orElse("");
+            lines.add("         " + asks + "to accept it: " + one.accepts());
         }
         if (!all) {
             lines.add(
-                    "  … and %s more that the scenario does not speak of"
+                    "  … and %s more that no expectation covers"
                             .formatted(Quantity.count(found.size() - MAX_FOUND + 1)));
         }
         if (!suspected.isEmpty()) {

@@ -51,7 +51,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
             case AssertionFailed it -> of(entry, it.thread(), it.exception(), it.stack());
             case ThreadDeadlock it ->
                     new ThreadFailure(entry, "threads " + it.threads(), lines(it.stacks()), 1);
-            default -> throw new IllegalArgumentException(entry + " is no failure of a thread");
+            default -> throw new IllegalArgumentException(entry + " is not a thread failure");
         };
     }
 
@@ -98,7 +98,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
                         first.actor(),
                         Printable.of(threads),
                         Quantity.inMilliseconds(first.time().toString()),
-                        count == 1 ? "" : " (" + Quantity.count(count, "time") + " in all)");
+                        count == 1 ? "" : " (" + Quantity.count(count, "time") + " in total)");
     }
 
     /// The lines of the summary about the failures of a run; none if there are none.
@@ -115,7 +115,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         }
         if (failures.size() > WITH_FRAMES) {
             text.add(
-                    "  report.html and result.json have all %s with their stack traces"
+                    "  see report.html or result.json for all %s stack traces"
                             .formatted(Quantity.count(failures.size())));
         }
         return text;

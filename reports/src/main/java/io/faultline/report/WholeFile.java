@@ -64,7 +64,7 @@ public final class WholeFile {
     /// @throws IOException that says why it could not
     public static void check(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new FileSystemException(file.toString(), null, "a folder is in its place");
+            throw new FileSystemException(file.toString(), null, "is a directory");
         }
         if (Files.notExists(file) || Files.isRegularFile(file)) {
             var part = part(file);

@@ -124,7 +124,12 @@ final class Wording {
             };
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(
-                    "the sentence of " + kind + " has {" + name + "}, which it does not have", e);
+                    "the sentence template of "
+                            + kind
+                            + " refers to the unknown field {"
+                            + name
+                            + "}",
+                    e);
         }
     }
 
@@ -147,7 +152,7 @@ final class Wording {
             case Number number -> number.longValue();
             case Duration span -> span.toNanos();
             case List<?> list -> list.size();
-            default -> throw new IllegalArgumentException("nothing to count: " + value);
+            default -> throw new IllegalArgumentException("the value is not countable: " + value);
         };
     }
 }

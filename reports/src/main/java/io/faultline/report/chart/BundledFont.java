@@ -42,9 +42,9 @@ final class BundledFont {
             }
             return Font.createFont(Font.TRUETYPE_FONT, file.toFile());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot unpack the font for figures", e);
+            throw new UncheckedIOException("cannot extract the chart font", e);
         } catch (FontFormatException e) {
-            throw new IllegalStateException("the JDK cannot read the font for figures", e);
+            throw new IllegalStateException("the JDK cannot read the chart font", e);
         }
     }
 

@@ -24,12 +24,14 @@ public final class ClusterCard {
     }
 
     public void write(Html html) {
-        html.raw("<div class=\"card cluster\" id=\"cluster\"><h3>The cluster</h3>\n");
-        html.raw("<p class=\"look\"><b>What to look for.</b> Each box is a node in its place, or");
-        html.raw(" several nodes. It says what is really so there, and what the controller takes");
-        html.raw(" its partitions for. Letters are the sides of a cut network.</p>\n");
+        html.raw("<div class=\"card cluster\" id=\"cluster\"><h3>Cluster</h3>\n");
+        html.raw(
+                "<p class=\"look\"><b>What to look for.</b> Each box is a node or a group of"
+                        + " nodes,");
+        html.raw(" arranged by location. It shows their actual state and the controller's view of");
+        html.raw(" their shards. Letters mark the sides of a network split.</p>\n");
         frame("At the start", SimTime.ZERO, html);
-        map.telling().ifPresent(at -> frame("When most is wrong, at " + times.of(at), at, html));
+        map.telling().ifPresent(at -> frame("Worst moment, at " + times.of(at), at, html));
         html.raw("</div>\n");
     }
 
@@ -37,7 +39,7 @@ public final class ClusterCard {
         var cut = ClusterMap.at(at, map.cuts());
         html.write("<section class=\"frame\"><h4>%s</h4>\n", title);
         html.write(
-                "<p class=\"state\">In charge: <b class=\"charge\">%s</b>. Network: <b"
+                "<p class=\"state\">Controller: <b class=\"charge\">%s</b>. Network: <b"
                         + " class=\"cut\">%s</b>.</p>\n"
                         + "<div class=\"regions\">",
                 ClusterMap.at(at, map.charge()), cut.sentence());

@@ -88,7 +88,7 @@ final class ClusterHistory {
         this.spots = spots;
         this.membersLead = membersLead;
         this.step = spots.residents().size() > Spots.MOST ? end.nanos() / STEPS : 0;
-        this.inCharge = membersLead ? "nobody" : Topology.COORDINATOR.name();
+        this.inCharge = membersLead ? "none" : Topology.COORDINATOR.name();
         for (int i = 0; i < spots.all().size(); i++) {
             looks.add(new ArrayList<>());
             stale.add(i);
@@ -220,14 +220,14 @@ final class ClusterHistory {
 
     private void lead(SimTime now) {
         boolean isGone = coordinator.isPresent() && inCharge.equals(Topology.COORDINATOR.name());
-        var text = isGone ? "nobody, since the coordinator is down" : inCharge;
+        var text = isGone ? "none (the coordinator is down)" : inCharge;
         if (membersLead) {
             var those = new LinkedHashMap<NodeId, String>();
             var leader = leaders.leader();
-            leader.ifPresent(it -> those.put(it.node(), "★ leads in term " + it.term()));
+            leader.ifPresent(it -> those.put(it.node(), "★ leader in term " + it.term()));
             for (Lead lead : leaders.leads()) {
                 if (!leaders.isPaused(lead.node())) {
-                    those.putIfAbsent(lead.node(), "believes that it leads in term " + lead.term());
+                    those.putIfAbsent(lead.node(), "stale leader in term " + lead.term());
                 }
             }
             if (!those.equals(offices)) {
@@ -237,7 +237,7 @@ final class ClusterHistory {
                 offices.clear();
                 offices.putAll(those);
             }
-            text = leader.map(Lead::toString).orElse("nobody");
+            text = leader.map(Lead::toString).orElse("none");
         }
         if (charge.isEmpty() || !charge.getLast().now().equals(text)) {
             charge.add(new Change<>(now, text));
@@ -275,7 +275,7 @@ final class ClusterHistory {
                     all.stream().filter(it -> downs.get(it) == cause).toList());
         }
         for (var status : List.of(PartitionStatus.FAILED, PartitionStatus.SUSPECTED)) {
-            var word = status == PartitionStatus.FAILED ? "taken to be failed" : "suspected";
+            var word = status == PartitionStatus.FAILED ? "declared failed" : "suspected";
             add(lines, word, all, all.stream().filter(it -> belief.status(it) == status).toList());
         }
         for (var node : spot.nodes()) {
@@ -284,13 +284,13 @@ final class ClusterHistory {
                 lines.add(who + offices.get(node));
             }
             if (handlers.containsKey(node)) {
-                lines.add(who + "has handler " + handlers.get(node));
+                lines.add(who + "runs handler " + handlers.get(node));
             }
         }
         buckets(lines, "serves", all.stream().map(buckets::of).toList());
         buckets(
                 lines,
-                "copies of",
+                "replicates",
                 all.stream().map(it -> copies.getOrDefault(it, new TreeSet<>())).toList());
         boolean isDoubted = all.stream().anyMatch(doubted::contains);
         var tone =
@@ -373,7 +373,7 @@ final class ClusterHistory {
 
     private static String sentence(Parting parting, Map<Integer, String> letters) {
         if (parting.isWhole()) {
-            return "whole";
+            return "connected";
         }
         var ways = new ArrayList<String>();
         for (var way : parting.closed()) {
@@ -381,7 +381,7 @@ final class ClusterHistory {
             if (!isBoth || way.from() < way.to()) {
                 ways.add(
                         letters.get(way.from())
-                                + (isBoth ? " ✕ " : " does not reach ")
+                                + (isBoth ? " ✕ " : " cannot reach ")
                                 + letters.get(way.to()));
             }
         }
@@ -390,7 +390,7 @@ final class ClusterHistory {
             var names = parting.sides().get(side).stream().map(NodeId::name).toList();
             sides.add(letter + ": " + NameRanges.of(names, MOST_NAMES));
         });
-        return "cut, %s%s (%s%s)"
+        return "split, %s%s (%s%s)"
                 .formatted(
                         String.join(", ", ways.subList(0, Math.min(MOST_WAYS, ways.size()))),
                         ways.size() > MOST_WAYS ? " …" : "",

@@ -26,8 +26,8 @@ record ClusterRing(ClusterMap map) {
     void write(SimTime at, Html html) {
         int size = map.spots().size();
         var cut = ClusterMap.at(at, map.cuts());
-        html.raw("<svg class=\"ring\" viewBox=\"0 0 340 280\" role=\"img\" aria-label=\"The links");
-        html.raw(" between nodes; the text beside it says which are cut\">");
+        html.raw("<svg class=\"ring\" viewBox=\"0 0 340 280\" role=\"img\" aria-label=\"Links");
+        html.raw(" between nodes; the adjacent text lists those that are cut\">");
         // Where no style sheet is allowed, attributes are all there is.
         html.raw("<g fill=\"none\" stroke=\"#93a0b0\">");
         for (int one = 0; one < size; one++) {

@@ -115,7 +115,7 @@ final class FigureGraphics extends SVGGraphics2D {
             context.setGraphicContextDefaults(defaults);
             return context;
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("the JDK has no DOM", e);
+            throw new IllegalStateException("the JDK has no DOM implementation", e);
         }
     }
 

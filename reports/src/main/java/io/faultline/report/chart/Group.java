@@ -84,7 +84,7 @@ record Group(String name, Location place, String story, List<Health.Row> members
                     var name =
                             members.size() == 1
                                     ? members.getFirst().partition().toString()
-                                    : Quantity.count(members.size(), "partition");
+                                    : Quantity.count(members.size(), "shard");
                     var place = new Location(key.get(0), key.get(1), "");
                     return new Group(name, place, stories.get(key), List.copyOf(members));
                 })
@@ -102,7 +102,7 @@ record Group(String name, Location place, String story, List<Health.Row> members
     /// What happened to a partition, without its times.
     private static String story(Health.Row row, SimTime end) {
         if (isUntroubled(row)) {
-            return "untroubled";
+            return "unaffected";
         }
         var parts = new ArrayList<String>();
         var causes = EnumSet.noneOf(DownCause.class);
@@ -110,15 +110,15 @@ record Group(String name, Location place, String story, List<Health.Row> members
         causes.forEach(cause -> parts.add(HealthMap.words(cause)));
         boolean isDown = !row.downs().isEmpty() && row.downs().getLast().to().equals(end);
         if (isDown) {
-            parts.add("down to the end");
+            parts.add("still down at the end");
         }
         boolean hasFailed =
                 row.beliefs().stream().anyMatch(it -> it.what() == PartitionStatus.FAILED);
         if (!row.beliefs().isEmpty()) {
             var last = row.beliefs().getLast();
             boolean isOver = last.to().isBefore(end);
-            parts.add(hasFailed ? "taken to be failed" : "suspected");
-            parts.add(isOver ? "healthy again" : Kind.name(last.what()) + " to the end");
+            parts.add(hasFailed ? "declared failed" : "suspected");
+            parts.add(isOver ? "healthy again" : "still " + Kind.name(last.what()) + " at the end");
         }
         return String.join(", ", parts);
     }

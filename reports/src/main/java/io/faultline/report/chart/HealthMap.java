@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 public record HealthMap() implements Figure {
 
     private static final String LOOK_FOR =
-            "Hatching without colour is a fault that is not detected yet; colour without hatching"
-                    + " is a mistake of the detector. Damage that spreads to rows which no fault"
-                    + " targets, or stays when the hatching has ended, is what to explain.";
+            "Hatching without colour is a fault that has not been detected yet; colour without"
+                + " hatching is a false positive. Investigate damage that spreads to rows that no"
+                + " fault targets, or that persists after the hatching ends.";
 
     /// Of a partition that is up.
-    static final String HALTED = "up, but serves nobody";
+    static final String HALTED = "up but not serving";
 
     private static final int WIDTH = 1040;
     private static final int MARGIN = 16;
@@ -49,14 +49,14 @@ public record HealthMap() implements Figure {
 
     @Override
     public String title() {
-        return "Health of partitions over virtual time";
+        return "Shard health over virtual time";
     }
 
     @Override
     public Drawing draw(Result result) {
         var health = Health.of(result);
         if (health.rows().isEmpty()) {
-            return Drawing.nothing("No partition was placed or changed its status in this run.");
+            return Drawing.nothing("No shard was placed or changed status in this run.");
         }
         var bars = Bars.of(health, result);
         var reigns = Reigns.of(result);
@@ -68,22 +68,21 @@ public record HealthMap() implements Figure {
 
     private static List<Legend> legend(Health health, List<Bar> bars) {
         var legend = new ArrayList<Legend>();
-        legend.add(Legend.box(Ink.HEALTHY, "", "taken to be healthy"));
+        legend.add(Legend.box(Ink.HEALTHY, "", "considered healthy"));
         legend.add(Legend.box(Ink.SUSPECTED, "S", "suspected"));
-        legend.add(Legend.box(Ink.FAILED, "F", Ink.LETTER_ON_FAILED, "failed"));
+        legend.add(Legend.box(Ink.FAILED, "F", Ink.LETTER_ON_FAILED, "declared failed"));
         boolean isLost =
                 !health.quorumLost().isEmpty()
                         || health.views().values().stream().anyMatch(lost -> !lost.isEmpty());
         if (isLost) {
-            legend.add(
-                    Legend.box(
-                            Ink.FAILED, "Q", Ink.LETTER_ON_FAILED, "believed to have no quorum"));
+            legend.add(Legend.box(Ink.FAILED, "Q", Ink.LETTER_ON_FAILED, "quorum considered lost"));
         }
         if (!health.majorityGone().isEmpty()) {
-            legend.add(Legend.box(Ink.GONE, "", "really no majority"));
+            legend.add(Legend.box(Ink.GONE, "", "majority actually lost"));
         }
         causes(health)
-                .forEach(cause -> legend.add(Legend.box(ink(cause), "", "really " + words(cause))));
+                .forEach(cause ->
+                        legend.add(Legend.box(ink(cause), "", "actually " + words(cause))));
         if (!health.paused().isEmpty()
                 || health.rows().stream().anyMatch(row -> !row.refusals().isEmpty())) {
             legend.add(Legend.box(Ink.HALTED, "", HALTED));
@@ -93,11 +92,12 @@ public record HealthMap() implements Figure {
         for (var look : looks) {
             legend.add(
                     switch (look) {
-                        case FAULT -> Legend.box(Ink.FAULT, "", "fault in force");
-                        case FOUND -> Legend.box(Ink.FOUND, "1", Ink.LETTER_ON_FOUND, "found");
-                        case GUESSED -> Legend.box(Ink.GUESSED, "1", "suspected to be so");
-                        case DISPUTED -> Legend.box(Ink.SUSPECTED, "", "buckets without one owner");
-                        case VIOLATION -> Legend.letter("✕", Ink.BAD, "first violated");
+                        case FAULT -> Legend.box(Ink.FAULT, "", "fault active");
+                        case FOUND -> Legend.box(Ink.FOUND, "1", Ink.LETTER_ON_FOUND, "finding");
+                        case GUESSED -> Legend.box(Ink.GUESSED, "1", "suspected finding");
+                        case DISPUTED ->
+                                Legend.box(Ink.SUSPECTED, "", "buckets without a single owner");
+                        case VIOLATION -> Legend.letter("✕", Ink.BAD, "first violation");
                     });
         }
         return legend;
@@ -291,9 +291,9 @@ public record HealthMap() implements Figure {
                 List<Health.Span<String>> losses,
                 List<Health.Span<String>> gaps) {
             var band = next(name, Ink.HEALTHY);
-            var title = "no quorum, " + who + " believed";
+            var title = who + " considered the quorum lost";
             losses.forEach(it -> band.belief(it, Ink.FAILED, Ink.LETTER_ON_FAILED, "Q", title));
-            gaps.forEach(gone -> band.truth(gone, Ink.GONE, "really no majority"));
+            gaps.forEach(gone -> band.truth(gone, Ink.GONE, "majority actually lost"));
         }
 
         private void coordinator(Health health) {
@@ -381,13 +381,13 @@ public record HealthMap() implements Figure {
             for (boolean onlyFailed : List.of(false, true)) {
                 var ink = onlyFailed ? Ink.FAILED : Ink.SUSPECTED;
                 for (var share : group.believed(onlyFailed, clock)) {
-                    var title = share.what() + who + (onlyFailed ? "failed" : "suspected");
+                    var title = share.what() + who + (onlyFailed ? "declared failed" : "suspected");
                     band.share(share, 0, share.what() / all, ink, title);
                 }
             }
             for (var cause : DownCause.values()) {
                 for (var share : group.down(cause, clock)) {
-                    var title = share.what() + who + "really " + words(cause);
+                    var title = share.what() + who + "actually " + words(cause);
                     band.share(share, 1 - TRUTH_SHARE, 1, ink(cause), title);
                 }
             }
@@ -406,7 +406,11 @@ public record HealthMap() implements Figure {
                     .filter(it -> it.what() == PartitionStatus.FAILED)
                     .forEach(it ->
                             band.belief(
-                                    it, Ink.FAILED, Ink.LETTER_ON_FAILED, "F", name + " failed"));
+                                    it,
+                                    Ink.FAILED,
+                                    Ink.LETTER_ON_FAILED,
+                                    "F",
+                                    name + " declared failed"));
             paused.forEach(pause -> band.halted(pause, name));
             row.refusals().forEach(refusal -> band.halted(refusal, name));
             band.truthDrawnTo = -1;
@@ -466,7 +470,7 @@ public record HealthMap() implements Figure {
             }
 
             void down(Health.Span<DownCause> down, String who) {
-                truth(down, ink(down.what()), who + " really " + words(down.what()));
+                truth(down, ink(down.what()), who + " actually " + words(down.what()));
             }
 
             void truth(Health.Span<?> span, Ink ink, String title) {

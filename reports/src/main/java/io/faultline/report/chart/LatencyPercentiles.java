@@ -26,9 +26,9 @@ import java.util.TreeMap;
 public record LatencyPercentiles() implements Figure {
 
     private static final String LOOK_FOR =
-            "Each step to the right leaves out nine tenths of what is left. A curve that rises"
-                    + " steeply there has a tail that its median hides. A curve ends where the"
-                    + " samples do: what lies beyond was not measured.";
+            "Each step to the right narrows the tail by a factor of ten. A curve that rises steeply"
+                    + " has a long tail that its median hides. Each curve ends at the highest"
+                    + " percentile that its samples can resolve.";
     private static final int WIDTH = 1040;
     private static final int HEIGHT = 380;
     private static final int STEPS_PER_DECADE = 24;
@@ -46,7 +46,7 @@ public record LatencyPercentiles() implements Figure {
     }
 
     private static final String ZERO =
-            " A logarithmic axis has no place for 0: what took no time at all is on the line marked"
+            " A logarithmic axis cannot show 0, so zero latencies are plotted on the line marked"
                     + " 0s, below the dashed break.";
 
     @Override

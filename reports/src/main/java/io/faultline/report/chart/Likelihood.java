@@ -49,8 +49,8 @@ public record Likelihood(String title, List<Point> points) {
 
     private static List<Legend> legend() {
         return List.of(
-                Legend.box(Ink.CURVE_4, "", "share of the rolls"),
-                Legend.box(Ink.MUTED, "", "where the probability lies, at 95 % confidence"));
+                Legend.box(Ink.CURVE_4, "", "fraction of reruns"),
+                Legend.box(Ink.MUTED, "", "95 % confidence interval"));
     }
 
     private String csv() {

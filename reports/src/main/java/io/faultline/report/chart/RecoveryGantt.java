@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 public record RecoveryGantt() implements Figure {
 
     private static final String LOOK_FOR =
-            "One phase that dwarfs the others is where recovery time goes; long waits mean too few"
-                    + " permits or no quorum; a row of crosses is a recovery that keeps failing in"
-                    + " the same place.";
+            "A phase that dwarfs the others dominates the recovery time. Long waits indicate too"
+                + " few permits or no quorum. A row of crosses is a recovery that repeatedly fails"
+                + " at the same point.";
     private static final int WIDTH = 1040;
     private static final int AXIS = 34;
     private static final int MAX_PANELS = 4;
@@ -45,14 +45,14 @@ public record RecoveryGantt() implements Figure {
 
     @Override
     public String title() {
-        return "Recoveries, phase by phase";
+        return "Recoveries by phase";
     }
 
     @Override
     public Drawing draw(Result result) {
         var recoveries = Recoveries.of(result);
         if (recoveries.episodes().isEmpty()) {
-            return Drawing.nothing("Nothing was recovered in this run.");
+            return Drawing.nothing("No recovery took place in this run.");
         }
         long partitions =
                 recoveries.episodes().stream()
@@ -62,7 +62,7 @@ public record RecoveryGantt() implements Figure {
         boolean scattered = partitions > MAX_ROWS || isScattered(recoveries);
         var rows = scattered ? linedUp(recoveries) : byPartition(recoveries);
         var linedUp =
-                "Every row is one recovery, from the moment at which its partition was declared failed%s. "
+                "Each row is one recovery, starting when its shard was declared failed%s. "
                         .formatted(cut(recoveries));
         return new Drawing(
                 scattered ? linedUp + LOOK_FOR : LOOK_FOR, svg(rows), legend(), recoveries.csv());
@@ -83,7 +83,7 @@ public record RecoveryGantt() implements Figure {
                                                 meaning(activity))),
                         Stream.of(
                                 Legend.letter("✕", Ink.BAD, "attempt failed"),
-                                Legend.letter("▲", Ink.BAD, "left to an operator")))
+                                Legend.letter("▲", Ink.BAD, "escalated to an operator")))
                 .toList();
     }
 
@@ -286,7 +286,7 @@ public record RecoveryGantt() implements Figure {
 
     private static String meaning(Activity activity) {
         return switch (activity) {
-            case QUEUED -> "queued for a quorum";
+            case QUEUED -> "waiting for a quorum";
             case WAITING -> "waiting for a permit";
             case PAUSING -> "waiting for quiescence";
             case BACKOFF -> "backing off";

@@ -75,7 +75,7 @@ record Reigns(
             names.add("leader");
         }
         if (!pretenders.isEmpty()) {
-            names.add("believes it leads");
+            names.add("stale leader");
         }
         if (!elections.isEmpty()) {
             names.add("elections");
@@ -95,13 +95,13 @@ record Reigns(
         if (!leaders.isEmpty()) {
             for (var reign : leaders) {
                 var ink = reign.lead.isPresent() ? Ink.HEALTHY : Ink.GONE;
-                box(plot, y, reign, ink, Ink.TEXT, " led");
+                box(plot, y, reign, ink, Ink.TEXT, " was leader");
             }
             y++;
         }
         if (!pretenders.isEmpty()) {
             for (var reign : pretenders) {
-                box(plot, y, reign, Ink.SUSPECTED, Ink.LETTER, " believed to lead");
+                box(plot, y, reign, Ink.SUSPECTED, Ink.LETTER, " was a stale leader");
             }
             y++;
         }

@@ -204,12 +204,12 @@ public final class Timeline {
                 "leadership",
                 "leader",
                 reigns.leaders(),
-                it -> reign(it, it.lead().isPresent() ? Ink.HEALTHY : Ink.GONE, " led"));
+                it -> reign(it, it.lead().isPresent() ? Ink.HEALTHY : Ink.GONE, " was leader"));
         any(
                 "leadership",
-                "believes it leads",
+                "stale leader",
                 reigns.pretenders(),
-                it -> reign(it, Ink.SUSPECTED, " believed to lead"));
+                it -> reign(it, Ink.SUSPECTED, " was a stale leader"));
         any(
                 "leadership",
                 "elections",
@@ -297,7 +297,7 @@ public final class Timeline {
                 Ink.GONE,
                 health.majorityGone(),
                 "no majority",
-                "really no majority");
+                "majority actually lost");
         noQuorum("quorum", health.believer(), health.quorumLost());
         health.views().forEach((who, lost) -> noQuorum("quorum, " + who, who, lost));
         any(
@@ -310,11 +310,11 @@ public final class Timeline {
                                 it.from(),
                                 it.to(),
                                 "",
-                                "the coordinator was really " + HealthMap.words(it.what())));
+                                "the coordinator was actually " + HealthMap.words(it.what())));
     }
 
     private void noQuorum(String name, String who, List<Health.Span<String>> lost) {
-        var title = "no quorum, " + who + " believed";
+        var title = who + " considered the quorum lost";
         spans("belief", name, Ink.FAILED, lost, "no quorum", title);
     }
 
@@ -326,7 +326,7 @@ public final class Timeline {
                 Ink.GONE,
                 health.paused(),
                 "paused",
-                "all partitions refuse operations for a recovery");
+                "all shards reject operations during a recovery");
     }
 
     private void spans(

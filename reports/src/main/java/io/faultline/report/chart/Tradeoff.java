@@ -44,9 +44,9 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
     /// What a choice is.
     public enum Role {
         TRIED(Ink.WAITING, 4, "tried"),
-        FRONT(Ink.CURVE_4, 7, "not beaten by any other"),
-        TODAY(Ink.BAD, 13, "today"),
-        BEST(Ink.CURVE_3, 13, "the best");
+        FRONT(Ink.CURVE_4, 7, "Pareto front"),
+        TODAY(Ink.BAD, 13, "current"),
+        BEST(Ink.CURVE_3, 13, "best");
 
         private final Ink ink;
         private final double size;

@@ -25,8 +25,8 @@ record ViewRow(List<Span> views) {
                     + first.view()
                     + ": "
                     + Quantity.count(first.members(), "member")
-                    + names(", without ", first.left())
-                    + names(", with ", first.joined())
+                    + names("; left: ", first.left())
+                    + names("; joined: ", first.joined())
                     + HealthMap.span(from, to);
         }
 

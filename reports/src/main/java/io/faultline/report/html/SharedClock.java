@@ -83,7 +83,9 @@ public record SharedClock(List<Told> runs, List<String> alike) {
             html.write("<h3 class=\"run\">%s</h3>\n<div class=\"card live\" ", run.name());
             html.write("id=\"live-%s\" data-end=\"%s\" ", i + 1, end);
             html.write("data-alike=\"%s\"><noscript>", String.join(" ", alike));
-            html.raw("The timeline needs a script; the page of the run has it as a fixed picture.");
+            html.raw(
+                    "The timeline requires JavaScript; the run's HTML report contains a static"
+                            + " version.");
             html.write(
                     "</noscript></div>\n<script type=\"application/json\" id=\"run-data-%s\">",
                     i + 1);

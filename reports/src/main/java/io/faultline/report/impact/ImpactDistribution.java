@@ -163,7 +163,7 @@ public final class ImpactDistribution {
         var scope =
                 runs() == allRuns
                         ? Quantity.count(runs(), "run")
-                        : "the %s of %s that recorded their impact"
+                        : "the %s of %s with impact data"
                                 .formatted(Quantity.count(runs()), Quantity.count(allRuns, "run"));
         var availability =
                 FaultDistribution.spread(
@@ -180,7 +180,7 @@ public final class ImpactDistribution {
                                                 ImpactWording.requests(
                                                                 counts.failedRequests,
                                                                 counts.requests)
-                                                        + (counts.requests > 0 ? " in all" : ""),
+                                                        + (counts.requests > 0 ? " in total" : ""),
                                                 counts.withLoss == 0
                                                         ? "no data lost"
                                                         : "data lost in "
@@ -192,7 +192,7 @@ public final class ImpactDistribution {
         if (worst.outage == 0) {
             return "no outage";
         }
-        var slo = "slo " + ImpactWording.time(worst.slo);
+        var slo = "SLO " + ImpactWording.time(worst.slo);
         return "longest outage %s (seed %s); %s"
                 .formatted(
                         FaultDistribution.spread(longestOutage, ImpactWording::time),

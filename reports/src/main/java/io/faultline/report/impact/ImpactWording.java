@@ -38,7 +38,7 @@ public final class ImpactWording {
     private static String longest(Impact impact) {
         return impact.longestOutage().isZero()
                 ? "no outage"
-                : "longest outage %s (slo %s %s)"
+                : "longest outage %s (SLO %s %s)"
                         .formatted(
                                 time(impact.longestOutage()),
                                 time(impact.slo()),
@@ -83,7 +83,7 @@ public final class ImpactWording {
         var notes = new ArrayList<String>();
         if (fault.times() == 1 && fault.shardsDown() > fault.shards()) {
             notes.add(
-                    "took %s down, %s of them without an outage"
+                    "took down %s, %s of them without an outage"
                             .formatted(
                                     Quantity.count(fault.shardsDown(), "shard"),
                                     Quantity.count(fault.shardsDown() - fault.shards())));

@@ -121,7 +121,8 @@ public final class RecordJson {
             case Observed(var what) -> value(json, what, false);
             case Record record -> record(json, record, inResult);
             default ->
-                    throw new IllegalArgumentException("no JSON for " + value.getClass().getName());
+                    throw new IllegalArgumentException(
+                            "cannot convert " + value.getClass().getName() + " to JSON");
         }
     }
 

@@ -104,210 +104,220 @@ import java.util.function.ToLongFunction;
 /// and rates.
 public enum Metrics implements Metric {
     SUSPICION_LATENCY(
-            "from the true beginning of a fault to SUSPECTED; without mistakes, which"
+            "time from the actual start of a fault to SUSPECTED; excludes false suspicions, which"
                     + " false.suspicions counts",
             latency(Tag.and(OF_FAULT, SUSPICION, BY), Detection::suspicion)),
     PERMANENT_SUSPICION_LATENCY(
-            "from the true beginning of a fault to the last SUSPECTED before the partition is up"
-                + " again or restored, or 0 if it was suspected before; without suspicions that are"
-                + " withdrawn during the outage",
+            "time from the actual start of a fault to the last SUSPECTED before the shard is up"
+                    + " again or restored (0 if it was already suspected); excludes suspicions"
+                    + " withdrawn during the outage",
             latency(Tag.and(OF_FAULT, SUSPICION, BY), PermanentSuspicion::begin).undrawn()),
     CONFIRMATION_LATENCY(
-            "from SUSPECTED to FAILED, rightly or not; without suspicions that are withdrawn",
+            "time from SUSPECTED to FAILED, including false positives; excludes withdrawn"
+                    + " suspicions",
             latency(Tag.and(OF_FAULT, FAILURE, BY), Detection::confirmation).undrawn()),
     DETECTION_LATENCY(
-            "from the true beginning of a fault to FAILED; without mistakes, which false.failures"
-                    + " counts",
+            "time from the actual start of a fault to FAILED; excludes false positives, which"
+                    + " false.failures counts",
             latency(Tag.and(OF_FAULT, FAILURE, BY), Detection::failure)),
     MISTAKE_DURATION(
-            "from when a partition that is up becomes SUSPECTED until it is believed healthy again,"
-                    + " or goes down in truth; without mistakes that stand when the run ends",
+            "time from a false suspicion until the shard is considered healthy again or actually"
+                    + " goes down; excludes false suspicions still open at the end of the run",
             latency(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::mistakes)),
     MISTAKE_RECURRENCE(
-            "from the beginning of a mistake about a partition to the next one about it; without"
+            "time between the starts of consecutive false suspicions of the same shard; excludes"
                     + " the time before the first and after the last",
             latency(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::recurrence).undrawn()),
     RECOVERY_LATENCY(
-            "from FAILED to HEALTHY, by a recovery or an operator, with all waits, pauses and"
-                + " failed attempts; without partitions that are still failed when the run ends. It"
-                + " includes any wait for the fault to end, so it is not the time until service is"
-                + " back",
+            "time from FAILED to HEALTHY, through a recovery or an operator, including all waits,"
+                + " pauses and failed attempts; excludes shards still failed at the end of the run."
+                + " It includes any wait for the fault to end, so it is not the time until service"
+                + " is restored",
             latency(Tag.and(OF_FAULT, PHASE, HEALING, BY), Recovering::latency)),
     LOCK_WAIT(
-            "from when a recovery is admitted until it gets its permit; without those that give up"
-                    + " waiting",
+            "time from the admission of a recovery until it acquires a permit; excludes recoveries"
+                    + " that give up waiting",
             each(LockGranted.class, LockGranted::partition)
                     .by(FAULT, BY)
                     .span(LockGranted::waited)),
-    PHASE_DETECTING("what an attempt takes in DETECTING", phase(RecoveryPhase.DETECTING)),
+    PHASE_DETECTING(
+            "time that a recovery attempt spends in DETECTING", phase(RecoveryPhase.DETECTING)),
     PHASE_REDISTRIBUTING(
-            "what an attempt takes in REDISTRIBUTING", phase(RecoveryPhase.REDISTRIBUTING)),
-    PHASE_REBALANCING("what an attempt takes in REBALANCING", phase(RecoveryPhase.REBALANCING)),
-    PHASE_VALIDATING("what an attempt takes in VALIDATING", phase(RecoveryPhase.VALIDATING)),
+            "time that a recovery attempt spends in REDISTRIBUTING",
+            phase(RecoveryPhase.REDISTRIBUTING)),
+    PHASE_REBALANCING(
+            "time that a recovery attempt spends in REBALANCING", phase(RecoveryPhase.REBALANCING)),
+    PHASE_VALIDATING(
+            "time that a recovery attempt spends in VALIDATING", phase(RecoveryPhase.VALIDATING)),
     DRAIN_TIME(
-            "from when operations are paused until none is in flight; without pauses whose time"
-                    + " runs out first",
+            "time from pausing operations until none is in flight; excludes pauses that time out"
+                    + " first",
             each(Quiesced.class).by(BY).span(Quiesced::waited).undrawn()),
     PAUSE_DURATION(
-            "from when operations are paused until they resume, where recoveries that overlap share"
-                    + " a pause; without a pause that the end of the run cuts short",
+            "time from pausing operations until they resume (overlapping recoveries share one"
+                    + " pause); excludes a pause still in progress at the end of the run",
             each(Resumed.class).by(BY).span(Resumed::paused)),
     BARRIER_COMPLETION(
-            "from the first arrival of a round to the last, or at a barrier that polls, to the look"
-                    + " that finds it; without rounds that break or go on without a partition",
+            "time from the first to the last arrival in a barrier round or, with a polling barrier,"
+                + " to the poll that sees the last arrival; excludes rounds that break or continue"
+                + " without a shard",
             each(RoundCompleted.class, RoundCompleted::last).span(RoundCompleted::took)),
     MESSAGE_DELAY(
-            "from when a message is sent until it arrives; without messages that are lost",
+            "time from sending a message until it arrives; excludes lost messages",
             latency(OF_MESSAGE, Messages::delays)),
     OPERATION_LATENCY(
-            "from when an operation arrives at its partition until it is done, with its time in the"
-                    + " queue; without operations that are refused or lost",
+            "time from an operation's arrival at its shard until it completes, including queueing;"
+                    + " excludes rejected and lost operations",
             each(OperationCompleted.class, OperationCompleted::partition)
                     .span(OperationCompleted::latency)),
     UNHEALTHY_DURATION(
-            "from a poll of the monitor that finds a problem to the next one without; without"
-                    + " problems that last to the end of the run",
+            "time from a monitor poll that finds a problem to the next poll that finds none;"
+                    + " excludes problems that last until the end of the run",
             latency(Tag.and(OF_RUN, LEVEL), Downtimes::unhealthy).of(HealthSampled.class)),
     DUAL_PRIMARY(
-            "from when two handlers that cannot reach each other both have a quorum, and each has"
-                + " given up a partition that the other has not, until one of these ends or the run"
-                + " does; without handlers on nodes that are down",
+            "time during which two handlers that cannot reach each other both have a quorum and"
+                + " each has given up on a shard that the other has not, up to the end of the run;"
+                + " excludes handlers on nodes that are down",
             latency(Tag.and(OF_RUN, HANDLERS), HandlerViews::dualPrimary).of(HandlerPlaced.class)),
     LEADERLESS_DURATION(
-            "from when the leader is gone in truth, or no majority follows it, or the run begins,"
-                + " until a majority follows a leader that is there, or the run ends; nothing in"
-                + " runs without elections",
+            "time from the start of the run, or from when the leader actually goes down or loses"
+                    + " its majority, until a majority follows a live leader or the run ends; not"
+                    + " measured in runs without elections",
             latency(OF_RUN, Leading::leaderless).of(ElectionObserved.class)),
     HANDOVER_DURATION(
-            "from when a member is elected until it has learnt what it needs to act; without"
-                    + " leaders that step down before",
+            "time from a member's election until it has the state it needs to act as leader;"
+                    + " excludes leaders that step down first",
             each(LeaderReady.class).by(NODE, LeaderReady::node).span(LeaderReady::took)),
     VIEW_DURATION(
-            "from the first member that goes by a view, or the start of the run, to the first that"
-                    + " goes by the next view; without the last view",
+            "time from the first installation of a membership view, or the start of the run, to the"
+                    + " first installation of the next view; excludes the last view",
             latency(OF_RUN, Leading::views).of(ViewObserved.class).undrawn()),
     ABSENCE_DURATION(
-            "from when a member refuses all operations, pauses or exits by itself until it returns,"
-                    + " or the run ends",
+            "time from when a member starts rejecting all operations, pauses itself or exits until"
+                    + " it returns or the run ends",
             latency(Tag.and(OF_RUN, NODE), Downtimes::absence).of(MemberObserved.class)),
     REQUEST_LATENCY(
-            "from when a client wants to ask until it has the answer, after all its attempts;"
-                    + " without requests that fail",
+            "time from when a client is ready to send a request until it receives the response,"
+                    + " including all retries; excludes failed requests",
             each(RequestAnswered.class, RequestAnswered::partition).span(RequestAnswered::latency)),
     BREAKER_DURATION(
-            "from when a circuit breaker of clients opens until it closes, trials in between"
-                    + " included, or the run ends",
+            "time from when a client circuit breaker opens until it closes or the run ends,"
+                    + " including trial requests in between",
             latency(OF_PARTITION, ClientRequests::breakers).of(RequestObserved.class).undrawn()),
     ORPHANED_TIME(
-            "from when the owner of a bucket becomes unavailable until an available partition"
-                    + " serves the bucket by the newest decision, or the run ends; without gaps of"
-                    + " length 0",
+            "time from when a bucket's owner becomes unavailable until an available shard serves"
+                + " the bucket under the latest assignment, or the run ends; excludes zero-length"
+                + " gaps",
             latency(OF_RUN, Ownership::orphaned).of(BucketObserved.class)),
     STALE_TIME(
-            "from when a partition takes a bucket over while another serves it until the old owner"
-                    + " stops, or the run ends; without owners that are down or paused",
+            "time from when a shard takes over a bucket that another still serves until the old"
+                    + " owner stops serving it or the run ends; excludes owners that are down or"
+                    + " paused",
             latency(OF_RUN, Ownership::stale).of(BucketObserved.class)),
     UNDER_REPLICATED_TIME(
-            "from when a controller gives a replica of a bucket up until the bucket has as many as"
-                    + " at the start, or the run ends",
+            "time from when a controller gives up on a replica of a bucket until the bucket has its"
+                    + " initial number of replicas again or the run ends",
             latency(Tag.and(OF_RUN, BY), Ownership::underReplicated).of(BucketObserved.class)),
     WRITES_LOST(
-            "from the last write that the new owner of a bucket has to the last one before it took"
-                    + " over, if clients write all the time; without owners that have all writes",
+            "time from the last write that a bucket's new owner has to the last write before the"
+                + " takeover, assuming that clients write continuously; excludes owners that have"
+                + " every write",
             latency(OF_RUN, Ownership::writesLost).of(BucketObserved.class).undrawn()),
     STATE_LOST(
-            "from when the checkpoint was captured to which a partition goes back, or it went back"
-                + " to it before, to the crash: the recovery point; without partitions that do not"
-                + " get their state back",
+            "recovery point: time from the capture of the checkpoint that a shard restores, or from"
+                + " its previous restore of that checkpoint, to the crash; excludes shards whose"
+                + " state is never restored",
             each(StateRestored.class, StateRestored::partition)
                     .span(StateRestored::lost)
                     .undrawn()),
     RESTORE_TIME(
-            "from a crash until the partition has its state again: the recovery time; without"
-                    + " partitions that do not get their state back",
+            "recovery time: time from a crash until the shard's state is restored; excludes shards"
+                    + " whose state is never restored",
             each(StateRestored.class, StateRestored::partition)
                     .span(StateRestored::after)
                     .undrawn()),
     CHECKPOINT_DURATION(
-            "from when a checkpoint is captured until it is durable; without checkpoints that never"
-                    + " are",
+            "time from capturing a checkpoint until it is durable; excludes checkpoints that never"
+                    + " become durable",
             each(CheckpointWritten.class, CheckpointWritten::partition)
                     .span(CheckpointWritten::took)
                     .undrawn()),
     MIGRATION_LATENCY(
-            "from when a partition is asked to hand a bucket over until it knows that all have done"
-                    + " so; without migrations that are aborted or not over",
+            "time from when a shard is asked to hand over a bucket until it knows that all"
+                    + " participants have completed the handover; excludes aborted and unfinished"
+                    + " migrations",
             each(MigrationFinished.class, MigrationFinished::from).span(MigrationFinished::took)),
     IN_DOUBT_TIME(
-            "from when a partition promises to take part in a migration until it learns the"
-                    + " outcome, or the run ends",
+            "time from when a shard promises to take part in a migration until it learns the"
+                    + " outcome or the run ends",
             latency(OF_PARTITION, Ownership::inDoubt).of(MigrationObserved.class)),
     WRITE_LATENCY(
-            "from when a client writes a key until enough replicas have confirmed it; without"
-                    + " writes that fail",
+            "time from when a client writes a key until enough replicas have acknowledged the"
+                    + " write; excludes failed writes",
             each(KeyWritten.class).span(KeyWritten::latency).undrawn()),
     READ_LATENCY(
-            "from when a client reads a key until enough replicas have answered; without reads that"
-                    + " fail",
+            "time from when a client reads a key until enough replicas have responded; excludes"
+                    + " failed reads",
             each(KeyRead.class).span(KeyRead::latency).undrawn()),
     REPLICATION_LAG(
-            "from when a key is written until a replica has it, for each replica; without replicas"
-                    + " that never get it, or get something newer first",
+            "time from writing a key until a replica has the write, per replica; excludes replicas"
+                    + " that never receive it or receive a newer write first",
             each(VersionStored.class, VersionStored::partition).span(VersionStored::lag).undrawn()),
     READ_STALENESS(
-            "from when a newer write was confirmed than the one that a read returns to the"
-                    + " beginning of that read; without reads that return the newest",
+            "time from the acknowledgement of a write to the start of a read that returns an older"
+                    + " one; excludes reads that return the latest write",
             each(KeyRead.class).when(read -> read.missed() > 0).span(KeyRead::stale).undrawn()),
     SLICE_WAIT(
-            "from when a partition has done a slice until it goes on to the next one; without"
-                    + " slices after which it need not wait",
+            "time from when a shard finishes a slice until it starts the next; excludes slices"
+                    + " after which it does not have to wait",
             each(SliceAwaited.class, SliceAwaited::partition).span(SliceAwaited::waited)),
     INCIDENT_DURATION(
-            "from when a peer finds others in trouble until it sees that a remedy has helped;"
-                    + " without incidents that are given up or not over",
+            "time from when a peer detects a problem with other peers until it sees that a remedy"
+                    + " has worked; excludes abandoned and unfinished incidents",
             each(IncidentSolved.class)
                     .by(NODE, IncidentSolved::peer)
                     .by(REMEDY, IncidentSolved::remedy)
                     .span(IncidentSolved::took)),
     JOB_DOWNTIME(
-            "from when no partition does a job any more until one does, or the run ends",
+            "time from when no shard is running a job until one runs it again or the run ends",
             latency(OF_RUN, Downtimes::jobs).of(JobObserved.class).undrawn()),
     SEPARATION_DURATION(
-            "from when a peer goes on without others, as one of the majority, until it has heard"
-                    + " from all of them, or the run ends; without peers that wait for the others,"
-                    + " which incident.duration has",
+            "time from when a peer continues without other peers, as part of the majority, until it"
+                + " has heard from all of them or the run ends; excludes peers that wait for the"
+                + " others, which incident.duration covers",
             latency(Tag.and(OF_RUN, NODE), AmongPeers::separations).of(PeerObserved.class)),
     RIVAL_MAJORITIES(
-            "from when two peers go on without each other, each as one of the majority, until no"
-                    + " two do, or the run ends",
+            "time from when two peers continue without each other, each as part of a majority,"
+                    + " until no such pair remains or the run ends",
             latency(OF_RUN, AmongPeers::rivals).of(PeerObserved.class)),
     CATCH_UP_DURATION(
-            "from when a peer notices that others may have another log until it has theirs; without"
-                    + " peers that have it already",
+            "time from when a peer notices that other peers may have a different log until it has"
+                    + " their log; excludes peers that already have it",
             each(LogCaughtUp.class).by(NODE, LogCaughtUp::peer).span(LogCaughtUp::took)),
     COMMIT_LATENCY(
-            "from when a leader adds an entry to the log until a majority has stored it; without"
-                    + " entries that never are",
+            "time from when a leader appends a log entry until a majority has stored it; excludes"
+                    + " entries that are never committed",
             each(EntryCommitted.class).span(EntryCommitted::latency).undrawn()),
     COMMIT_GAP(
-            "from when an entry of the log is committed, whichever member leads, until the next one"
-                    + " is, or the run ends",
+            "time from one log commit, under any leader, until the next commit or the end of the"
+                    + " run",
             latency(OF_RUN, Leading::commitGaps).of(ElectionObserved.class).undrawn()),
     PREDICTION_LEAD(
-            "from when a node begins to leave a machine whose failure is foreseen until the machine"
-                    + " fails; without moves that no failure follows",
+            "time from when a node starts moving off a machine that is predicted to fail until the"
+                    + " machine fails; excludes moves that are not followed by a failure",
             latency(Tag.and(OF_RUN, NODE), Prophecies::lead)
                     .of(PredictionObserved.class)
                     .undrawn()),
     FAILURES(
-            "times a partition became FAILED, rightly or not",
+            "times a shard was declared FAILED, including false positives",
             each(StatusChanged.class, StatusChanged::partition)
                     .when(change -> change.to() == PartitionStatus.FAILED)
                     .by(FAULT)
                     .by(FAILURE, StatusChanged::reason)
                     .by(BY)),
     ATTEMPTS(
-            "recovery attempts; one that fails before its first phase counts when it ends",
+            "recovery attempts; an attempt that fails before its first phase is counted when it"
+                    + " ends",
             count(Tag.and(OF_FAULT, BY), Recovering::attempts)),
     SUCCESSES(
             "recovery attempts that succeeded",
@@ -315,7 +325,7 @@ public enum Metrics implements Metric {
                     .when(AttemptFinished::succeeded)
                     .by(FAULT, BY)),
     RETRIES(
-            "failed recovery attempts that were followed by the wait for another",
+            "failed recovery attempts that were followed by a backoff before a retry",
             each(RetryScheduled.class, RetryScheduled::partition).by(FAULT, BY)),
     INCONSISTENT_RECOVERIES(
             "recovery attempts that succeeded although operations were in flight",
@@ -323,42 +333,42 @@ public enum Metrics implements Metric {
                     .when(attempt -> attempt.succeeded() && attempt.inconsistent())
                     .by(FAULT, BY)),
     QUEUED(
-            "recoveries put off until there is a quorum (quorum state 2)",
+            "recoveries deferred until there is a quorum (quorum state 2)",
             each(Observed.Queued.class, Observed.Queued::partition).by(FAULT, BY)),
     ESCALATIONS(
-            "partitions left to an operator",
+            "shards escalated to an operator",
             each(Escalated.class, Escalated::partition)
                     .by(FAULT)
                     .by(ESCALATION, Escalated::cause)
                     .by(BY)),
     QUORUM_LOSSES(
-            "failures in quorum state 3: not even the recoveries in progress would make a quorum",
+            "failures in quorum state 3, in which even the recoveries in progress would not restore"
+                    + " a quorum",
             each(QuorumJudged.class, QuorumJudged::partition)
                     .when(judged -> judged.state() == 3)
                     .by(FAULT, BY)),
     FALSE_SUSPICIONS(
-            "times a partition was suspected that was up, and of which the script plays no fault",
+            "times a shard was suspected although it was up and had no scripted fault",
             count(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::falseSuspicions)),
     FALSE_FAILURES(
-            "times a partition was declared failed that was up, and of which the script plays no"
-                    + " fault",
+            "times a shard was declared failed although it was up and had no scripted fault",
             count(Tag.and(OF_PARTITION, FAILURE, BY), Detection::falseFailures)),
     UNNECESSARY_FAILURES(
-            "times a partition was declared failed while it was unavailable, and came back by"
-                    + " itself before a recovery had helped",
+            "times an unavailable shard was declared failed but came back by itself before a"
+                    + " recovery restored it",
             count(Tag.and(OF_FAULT, FAILURE, BY), Detection::unnecessary)),
     LATE_HEARTBEATS(
-            "heartbeats of partitions that were believed failed",
+            "heartbeats from shards that had been declared failed",
             each(LateHeartbeat.class, LateHeartbeat::partition).by(FAULT)),
-    PAUSES("times operations began to be refused for a recovery", each(Paused.class).by(BY)),
+    PAUSES("times operations were paused for a recovery", each(Paused.class).by(BY)),
     PAUSE_TIMEOUTS(
-            "pauses whose time was over before operations had come to rest",
+            "pauses that timed out before in-flight operations had drained",
             each(PauseTimedOut.class).by(BY)),
     ROUNDS_COMPLETED(
-            "barrier rounds that all partitions reached in time; the partition is the one that"
-                    + " arrived last",
+            "barrier rounds that all shards reached in time; attributed to the shard that arrived"
+                    + " last",
             each(RoundCompleted.class, RoundCompleted::last)),
-    ROUNDS_BROKEN("barrier rounds that a partition missed", each(RoundBroken.class)),
+    ROUNDS_BROKEN("barrier rounds that a shard missed", each(RoundBroken.class)),
     MESSAGES_DELIVERED("messages that arrived", count(OF_MESSAGE, Messages::delivered)),
     MESSAGES_DROPPED(
             "messages that were lost",
@@ -370,164 +380,163 @@ public enum Metrics implements Metric {
     OPERATIONS_COMPLETED(
             "completed operations", each(OperationCompleted.class, OperationCompleted::partition)),
     OPERATIONS_REJECTED(
-            "operations that were refused or dropped because of a pause or overload",
+            "operations that were rejected or dropped because of a pause or overload",
             count(OF_PARTITION, ClientRequests::rejected)),
     OPERATIONS_LOST(
-            "operations that were lost because the node was down or the client out of reach",
+            "operations that were lost because the node was down or the client was unreachable",
             each(OperationLost.class, OperationLost::partition)),
     ALERTS(
-            "exceeded limits, counted at each poll of the monitor",
+            "exceeded limits, counted at every monitor poll",
             each(AlertFired.class).by(RULE, AlertFired::rule)),
     ALERTS_RAISED(
-            "alerts of the monitor, counted once each",
+            "monitor alerts, each counted once",
             each(AlertRaised.class).by(RULE, AlertRaised::rule)),
     REJOINS(
-            "times a partition was asked to join again",
+            "times a shard was asked to rejoin",
             each(RejoinAsked.class, RejoinAsked::partition).by(FAULT)),
     CONFLICTING_RECOVERIES(
-            "recoveries that a handler would begin (quorum state 1) of a partition that is up, and"
-                    + " that another handler, out of its reach, has not given up",
+            "recoveries that a handler would start (quorum state 1) for a shard that is up and that"
+                    + " another, unreachable handler has not given up on",
             count(Tag.and(OF_PARTITION, HANDLER), HandlerViews::conflicts).of(HandlerPlaced.class)),
     VIEW_DISAGREEMENT(
-            "times the beliefs of two handlers about the partitions began to differ",
+            "times two handlers' views of the shards diverged",
             count(Tag.and(OF_RUN, HANDLERS), HandlerViews::disagreements).of(HandlerPlaced.class)),
     ELECTIONS(
-            "times a member stood for election; where there are no votes, times one began to lead",
+            "times a member stood for election or, in protocols without voting, became leader",
             count(Tag.and(OF_RUN, NODE), Leading::elections).of(ElectionObserved.class)),
     FAILED_ELECTIONS(
-            "candidates with too few votes at the end of their time",
+            "candidacies that timed out with too few votes",
             each(ElectionFailed.class).by(NODE, ElectionFailed::node)),
     LEADER_CHANGES(
-            "times another member began to lead than the one before it",
+            "times leadership passed to a different member",
             count(Tag.and(OF_RUN, NODE), Leading::changes).of(ElectionObserved.class)),
     TERMS(
-            "terms in which a member led or wanted to",
+            "terms in which a member was leader or candidate",
             count(OF_RUN, Leading::terms).of(ElectionObserved.class)),
     SELF_STOPS(
-            "times a member reacted because it was declared failed, saw no quorum or lost its"
-                    + " lease",
+            "times a member stopped itself because it was declared failed, saw no quorum or lost"
+                    + " its lease",
             each(SelfStopped.class).by(NODE, SelfStopped::node).by(SELF_STOP, SelfStopped::cause)),
     HELD_RECOVERIES(
-            "recoveries that a brake delayed",
+            "recoveries delayed by throttling",
             each(RecoveryHeldBack.class, RecoveryHeldBack::partition)
                     .by(FAULT)
                     .by(BRAKE, RecoveryHeldBack::brake)
                     .by(BY)),
     REQUESTS_ANSWERED(
-            "requests that were answered in time",
+            "requests that received a response in time",
             each(RequestAnswered.class, RequestAnswered::partition)),
     REQUESTS_FAILED(
             "requests that failed",
             each(RequestFailed.class, RequestFailed::partition)
                     .by(GIVING_UP, RequestFailed::cause)),
     REQUESTS_SENT(
-            "attempts of clients, repetitions included: the offered load; they count when their"
-                    + " request has ended",
+            "client attempts including retries (the offered load), counted when the request ends",
             count(OF_PARTITION, ClientRequests::sent).of(RequestObserved.class)),
     BREAKER_OPENINGS(
-            "times circuit breakers of clients opened, again after a trial included",
+            "times a client circuit breaker opened, including reopening after a trial request",
             each(BreakerChanged.class, BreakerChanged::partition)
                     .when(change -> change.to() == BreakerState.OPEN)),
-    BUCKETS_LOST("buckets without a copy", each(BucketLost.class)),
+    BUCKETS_LOST("buckets with no remaining copy", each(BucketLost.class)),
     CHECKPOINTS(
             "checkpoints that became durable",
             each(CheckpointWritten.class, CheckpointWritten::partition)),
     CHECKPOINTS_ABORTED(
-            "checkpoints that were begun and never became durable",
+            "checkpoints that were started but never became durable",
             each(CheckpointAborted.class, CheckpointAborted::partition)),
-    WRITES_FAILED(
-            "writes of keys that too few replicas confirmed in time", each(WriteFailed.class)),
-    READS_FAILED("reads of keys that too few replicas answered in time", each(ReadFailed.class)),
+    WRITES_FAILED("key writes that too few replicas acknowledged in time", each(WriteFailed.class)),
+    READS_FAILED("key reads to which too few replicas responded in time", each(ReadFailed.class)),
     READS_STALE(
-            "reads that returned something older than a write that had been confirmed before",
+            "reads that returned a value older than a previously acknowledged write",
             each(KeyRead.class).when(read -> read.missed() > 0)),
-    KEYS_LOST("keys without a replica", each(KeyLost.class)),
+    KEYS_LOST("keys with no remaining replica", each(KeyLost.class)),
     BUCKETS_DUPLICATED(
-            "times a bucket came to be served by two partitions at once",
+            "times two shards started serving the same bucket at once",
             count(OF_RUN, Ownership::duplicated).of(BucketObserved.class)),
     MIGRATIONS_COMPLETED(
-            "buckets that were handed over; the partition is the former owner",
+            "completed bucket handovers; attributed to the former owner",
             each(MigrationFinished.class, MigrationFinished::from)),
     MIGRATIONS_ABORTED(
-            "times an owner kept a bucket that it was about to hand over",
+            "bucket handovers that were aborted, so that the owner kept the bucket",
             each(MigrationAborted.class, MigrationAborted::from)
                     .by(ABORT, MigrationAborted::cause)),
     SLICES_INCOMPLETE(
-            "times a partition went on to the next slice without a neighbour",
+            "times a shard started the next slice without one of its neighbours",
             each(SliceAwaited.class, SliceAwaited::partition)
                     .when(slice -> !slice.missing().isEmpty())),
     INCIDENTS(
-            "times a peer found others in trouble, or was told of it",
+            "times a peer detected, or was notified of, a problem with other peers",
             each(IncidentFound.class).by(NODE, IncidentFound::peer)),
     INCIDENTS_GIVEN_UP(
-            "incidents about which a peer does nothing any more",
+            "incidents that a peer abandoned",
             each(IncidentGivenUp.class).by(NODE, IncidentGivenUp::peer)),
     REMEDIES_FAILED(
-            "remedies of peers that did not help",
+            "remedies that a peer tried without success",
             each(RemedyFailed.class).by(NODE, RemedyFailed::peer).by(REMEDY, RemedyFailed::remedy)),
     FAILURES_AVOIDED(
-            "failures of machines that nodes had left in time",
+            "machine failures that were avoided because the node had moved away in time",
             count(
                             Tag.and(OF_RUN, NODE),
                             sieve -> Prophecies.begin(sieve, seen -> new Tally(seen.avoided())))
                     .of(PredictionObserved.class)),
     WASTED_MOVES(
-            "times a node left a machine that did not fail",
+            "times a node moved off a machine that did not fail",
             count(
                             Tag.and(OF_RUN, NODE),
                             sieve -> Prophecies.begin(sieve, seen -> new Tally(seen.wasted())))
                     .of(PredictionObserved.class)),
     FALSE_INCIDENTS(
-            "times a peer found others in trouble although it was available itself, and so were"
-                    + " they",
+            "times a peer detected a problem with other peers although both it and they were"
+                    + " available",
             count(Tag.and(OF_RUN, NODE), AmongPeers::falseIncidents).of(PeerObserved.class)),
     OPERATIONS_DISCARDED(
-            "operations that peers took back, since another log was chosen; one that several had"
-                    + " counts once",
+            "operations that peers rolled back because another log was chosen; each counts once,"
+                    + " even if several peers had it",
             count(OF_RUN, AmongPeers::discarded).of(PeerObserved.class)),
     ANSWERS_FORGOTTEN(
-            "votes, entries and writes that nodes had answered, and forgot in a crash",
+            "votes, log entries and writes that a node acknowledged and then lost in a crash",
             each(AnswersForgotten.class).sum(AnswersForgotten::answers)),
     PEAK_QUEUE_DEPTH(
-            "the most recoveries that were put off at one time",
+            "maximum number of recoveries deferred at the same time",
             peak(Tag.and(OF_PARTITION, BY), Availability::mostQueued)),
     PEAK_UNHEALTHY(
-            "the most partitions that were suspected or failed at one time",
+            "maximum number of shards suspected or failed at the same time",
             peak(Tag.and(OF_PARTITION, BY), Availability::mostUnhealthy)),
     RECOVERY_SUCCESS_RATE(
-            "successes in finished recovery attempts",
+            "fraction of finished recovery attempts that succeeded",
             share(Tag.and(OF_FAULT, BY), Recovering::successes)),
     HEALTH_RATIO(
-            "time in which partitions were believed healthy, in all their time",
+            "fraction of time during which shards were considered healthy",
             share(Tag.and(OF_PARTITION, BY), Availability::healthy)),
     QUERY_ACCURACY(
-            "time in which partitions that are up were believed healthy, in all time in which they"
-                    + " are up",
+            "fraction of shard uptime during which the shard was considered healthy",
             share(Tag.and(OF_PARTITION, BY), Availability::accuracy)),
     UNAVAILABILITY(
-            "time in which partitions are down, cut off, declared failed, or paused for a recovery,"
-                    + " in all their time",
+            "fraction of time during which shards were down, cut off, declared failed or paused for"
+                    + " a recovery",
             share(Tag.and(OF_PARTITION, BY), Availability::out)),
     REPEATED_REQUESTS(
-            "repetitions in all attempts of clients",
+            "fraction of client attempts that were retries",
             share(OF_PARTITION, ClientRequests::repeated).of(RequestObserved.class)),
     WASTED_WORK(
-            "answers after the time-out of the client, in all answers that clients got",
+            "fraction of responses that arrived after the client's timeout",
             share(OF_PARTITION, ClientRequests::wasted).of(RequestObserved.class)),
     PREDICTION_ACCURACY(
-            "avoided failures in these, wasted moves and failures that were not avoided",
+            "avoided failures divided by the sum of avoided failures, wasted moves and failures"
+                    + " that were not avoided",
             prophecies(it -> it.avoided() + it.wasted() + it.missed())),
     PREDICTION_PRECISION(
-            "moves to another machine that a failure of the old one followed, in all moves",
+            "fraction of moves to another machine that were followed by a failure of the old"
+                    + " machine",
             prophecies(it -> it.avoided() + it.wasted())),
     PREDICTION_RECALL(
-            "failures of machines that nodes had left in time, in all failures of machines",
+            "fraction of machine failures before which the node had moved away in time",
             prophecies(it -> it.avoided() + it.missed())),
     REMEDY_SUCCESS_RATE(
-            "remedies of peers that helped, in all that are over",
+            "fraction of peers' finished remedies that succeeded",
             share(Tag.and(OF_RUN, NODE, REMEDY), AmongPeers::remedies).of(PeerObserved.class)),
     MISTAKE_RATE(
-            "false suspicions in a day in which a partition is up",
+            "false suspicions per day of shard uptime",
             rate(Tag.and(OF_PARTITION, BY), Detection::mistakeRate));
 
     private final String key = Kind.name(this).replace('-', '.');

@@ -33,8 +33,8 @@ public record Part(Metric metric, Map<Tag, String> tags) {
         if (tags.containsKey(Tag.PHASE) && tags.containsKey(Tag.HEALING)) {
             throw new IllegalArgumentException(
                     metric.key()
-                            + " has phase or reason, not both: what a phase takes has no reason"
-                            + " to end");
+                            + " must not have both a phase and a reason tag: the reason applies"
+                            + " only to a whole recovery");
         }
     }
 
@@ -53,7 +53,7 @@ public record Part(Metric metric, Map<Tag, String> tags) {
         var parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "cannot read '%s'; tags stand in braces, as in recovery.latency{phase:rebalancing}"
+                    "cannot parse '%s'; tags must be in braces, as in recovery.latency{phase:rebalancing}"
                             .formatted(text));
         }
         var metric = named.apply(parts.group(1));
@@ -63,9 +63,8 @@ public record Part(Metric metric, Map<Tag, String> tags) {
                 var pair = TAG.matcher(written);
                 if (!pair.matches()) {
                     throw new IllegalArgumentException(
-                            ("cannot read the tag '%s' of %s; a tag is written"
-                                            + " phase:rebalancing, and several with"
-                                            + " commas between them")
+                            ("cannot parse the tag '%s' of %s; tags must be comma-separated"
+                                            + " name:value pairs, such as phase:rebalancing")
                                     .formatted(written.strip(), metric.key()));
                 }
                 var tag = tag(metric, pair.group(1));
@@ -79,7 +78,11 @@ public record Part(Metric metric, Map<Tag, String> tags) {
                 }
                 if (tags.put(tag, pair.group(2)) != null) {
                     throw new IllegalArgumentException(
-                            "the tag " + tag.label() + " of " + metric.key() + " is given twice");
+                            "the tag "
+                                    + tag.label()
+                                    + " of "
+                                    + metric.key()
+                                    + " must be given only once");
                 }
             }
         }
@@ -95,7 +98,7 @@ public record Part(Metric metric, Map<Tag, String> tags) {
                                 metric.key()
                                         + " has no tag '"
                                         + label
-                                        + "'; it has "
+                                        + "'; available tags: "
                                         + (metric.tags().isEmpty()
                                                 ? "none"
                                                 : metric.tags().stream()
@@ -106,7 +109,7 @@ public record Part(Metric metric, Map<Tag, String> tags) {
 
     private static String why(Metric metric) {
         return Set.of(Tag.DURING, Tag.BY).containsAll(metric.tags()) && !metric.tags().isEmpty()
-                ? ", since it is about the system as a whole"
+                ? " (the metric describes the whole system)"
                 : "";
     }
 

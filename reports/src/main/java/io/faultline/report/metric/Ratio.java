@@ -8,7 +8,8 @@ public record Ratio(long hits, long of) implements Measurement {
 
     public Ratio {
         if (hits < 0 || hits > of) {
-            throw new IllegalArgumentException(hits + " of " + of + " is not a share");
+            throw new IllegalArgumentException(
+                    "a ratio must be between 0 and 1; got " + hits + " of " + of);
         }
     }
 

@@ -82,7 +82,8 @@ public final class Samples implements Measurement {
     /// @param nanos zero or more
     void add(long nanos) {
         if (nanos < 0) {
-            throw new IllegalArgumentException("a span of time is not negative: " + nanos + "ns");
+            throw new IllegalArgumentException(
+                    "a duration must not be negative; got " + nanos + "ns");
         }
         steps = null;
         count++;
@@ -345,7 +346,7 @@ public final class Samples implements Measurement {
     /// @throws IllegalStateException if there is no sample
     public long percentile(double percent) {
         if (count == 0) {
-            throw new IllegalStateException("no sample has no percentiles");
+            throw new IllegalStateException("a percentile requires at least one sample");
         }
         if (histogram != null && percent == 0) {
             return min;

@@ -61,7 +61,9 @@ public final class Sieve {
                 NEVER,
                 node -> {
                     throw new IllegalStateException(
-                            "no place was asked for, but that of " + node + " is wanted");
+                            "the location of "
+                                    + node
+                                    + " was requested, but the filter has no location tags");
                 });
     }
 

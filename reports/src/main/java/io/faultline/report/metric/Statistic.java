@@ -40,7 +40,7 @@ public sealed interface Statistic {
         public Percentile {
             if (!(percent >= 0 && percent <= 100)) {
                 throw new IllegalArgumentException(
-                        "a percentile lies in [0, 100], but was " + number(percent));
+                        "a percentile must be between 0 and 100; got " + number(percent));
             }
         }
 

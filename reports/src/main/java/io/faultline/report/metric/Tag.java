@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 /// By what the finds of a metric can be told apart. Which tags it has, a metric says itself.
 public enum Tag {
     @Definition(
-            "the part of the run in which something was found; a span of time belongs to the part"
+            "the phase of the run in which the value was measured; a duration belongs to the phase"
                     + " in which it ends")
     DURING(List.of("warmup", "chaos", "quiet", "verify")),
-    @Definition("the partition that it concerns")
+    @Definition("the shard concerned")
     PARTITION,
-    @Definition("the node of the partition, or the member, that it concerns")
+    @Definition("the node of the shard concerned, or the member concerned")
     NODE,
     @Definition("the region of that node")
     REGION,
@@ -37,25 +37,25 @@ public enum Tag {
     @Definition("the rack of that node")
     RACK,
     @Definition(
-            "the kind of the fault that kept the partition out when it was suspected or declared"
-                    + " failed; if none did, of the last one that took it out, or `none`")
+            "the kind of fault that made the shard unavailable when it was suspected or declared"
+                    + " failed; otherwise the kind of the last fault that did so, or `none`")
     FAULT,
-    @Definition("the phase of a recovery")
+    @Definition("the recovery phase")
     PHASE(
             RecoveryPhase.DETECTING,
             RecoveryPhase.REDISTRIBUTING,
             RecoveryPhase.REBALANCING,
             RecoveryPhase.VALIDATING),
-    @Definition("whether it succeeded")
+    @Definition("whether the attempt succeeded")
     OUTCOME(List.of("succeeded", "failed")),
-    @Definition("why a partition was suspected")
+    @Definition("why a shard was suspected")
     SUSPICION(
             "reason",
             StatusReason.BARRIER_TIMEOUT,
             StatusReason.SYNC_FAILURE,
             StatusReason.HEARTBEAT_MISS,
             StatusReason.SAID_GOODBYE),
-    @Definition("why a partition was declared failed")
+    @Definition("why a shard was declared failed")
     FAILURE(
             "reason",
             StatusReason.BARRIER_TIMEOUT,
@@ -63,11 +63,11 @@ public enum Tag {
             StatusReason.HEARTBEAT_MISS,
             StatusReason.SAID_GOODBYE,
             StatusReason.CONFIRMED),
-    @Definition("why a failed partition was taken to be healthy again")
+    @Definition("why a failed shard was considered healthy again")
     HEALING("reason", StatusReason.HEARD, StatusReason.RECOVERED, StatusReason.OPERATOR),
-    @Definition("why a partition was left to an operator")
+    @Definition("why a shard was escalated to an operator")
     ESCALATION("cause", EscalationCause.values()),
-    @Definition("the kind of a message")
+    @Definition("the kind of message")
     MESSAGE(MessageKind.ALL.toArray(MessageKind[]::new)),
     @Definition("the node that sent a message")
     FROM,
@@ -79,23 +79,22 @@ public enum Tag {
     GIVING_UP("cause", FailureCause.values()),
     @Definition("why a member stopped itself")
     SELF_STOP("cause", SelfStopCause.values()),
-    @Definition("what held a recovery back")
+    @Definition("the throttle that delayed a recovery")
     BRAKE("cause", Brake.values()),
-    @Definition("why an owner kept a bucket")
+    @Definition("why a bucket handover was aborted")
     ABORT("cause", AbortCause.values()),
-    @Definition("what a peer does about others in trouble")
+    @Definition("the remedy that a peer applies to a problem with other peers")
     REMEDY(Remedy.values()),
-    @Definition("what a monitor looks at")
+    @Definition("the monitor rule")
     RULE(AlertRule.values()),
-    @Definition("the worst that a monitor found")
+    @Definition("the most severe level that a monitor found")
     LEVEL(HealthLevel.DEGRADED, HealthLevel.CRITICAL, HealthLevel.QUORUM_LOST),
-    @Definition("the handler who judges")
+    @Definition("the handler whose view is measured")
     HANDLER,
-    @Definition("two handlers, as in `East+West`, in the order of their names")
+    @Definition("two handlers, ordered by name, as in `East+West`")
     HANDLERS,
     @Definition(
-            "the controller whose beliefs and decisions are measured; the one in charge if left"
-                    + " out")
+            "the controller whose view and decisions are measured (default: the active controller)")
     BY;
 
     /// The value of [#FAULT] of a partition that no fault has taken out yet.

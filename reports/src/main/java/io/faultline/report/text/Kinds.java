@@ -73,7 +73,7 @@ public final class Kinds {
             }
             return constructor.newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot make a " + kind.getName(), e);
+            throw new IllegalStateException("cannot instantiate " + kind.getName(), e);
         }
     }
 }

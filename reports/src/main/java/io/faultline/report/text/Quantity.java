@@ -92,7 +92,7 @@ public final class Quantity {
     /// How often something happens in a day: `12.35 a day`.
     public static String rate(double aDay) {
         return BigDecimal.valueOf(aDay).round(FOUR_DIGITS).stripTrailingZeros().toPlainString()
-                + " a day";
+                + " per day";
     }
 
     private static BigDecimal rounded(long nanos, long unit) {

@@ -23,8 +23,8 @@
 
   function follow() {
     fetch("now?after=" + change).then(answer => answer.json()).then(show).then(follow, () => {
-      write(byId("headline"), "faultline watch has ended");
-      write(byId("details"), "this page goes on when it is started again with the same --port");
+      write(byId("headline"), "faultline watch has stopped");
+      write(byId("details"), "this report reconnects when you restart it with the same --port");
       now.className = "inconclusive";
       change = runs = -1;
       setTimeout(follow, 1000);

@@ -39,11 +39,11 @@ public final class Campaign {
         /// There were as many failures as were asked for.
         FAILURES("the requested number of failures was reached"),
         /// Nothing new came for as many seeds as were asked for.
-        STABLE("the requested number of seeds brought nothing new"),
+        STABLE("the requested number of seeds found nothing new"),
         /// The time was over.
-        BUDGET("the budget was used up"),
+        BUDGET("the time budget was exhausted"),
         /// It was interrupted.
-        INTERRUPTED("it was interrupted");
+        INTERRUPTED("interrupted");
 
         private final String sentence;
 

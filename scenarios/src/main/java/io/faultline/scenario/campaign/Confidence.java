@@ -34,7 +34,11 @@ public record Confidence(double low, double high) {
     /// @throws IllegalArgumentException if there was no run
     public static Confidence ofShare(long failed, long runs) {
         if (failed < 0 || runs < 1 || failed > runs) {
-            throw new IllegalArgumentException(failed + " of " + runs + " is no share of runs");
+            throw new IllegalArgumentException(
+                    "failed runs must be between 0 and a positive total; got "
+                            + failed
+                            + " of "
+                            + runs);
         }
         if (failed == 0) {
             return new Confidence(0, -Math.expm1(Math.log(MISSED) / runs));
@@ -55,7 +59,8 @@ public record Confidence(double low, double high) {
     /// @param values two or more
     public static Confidence ofMean(double[] values) {
         if (values.length < 2) {
-            throw new IllegalArgumentException("an interval needs two values or more");
+            throw new IllegalArgumentException(
+                    "a confidence interval requires at least two values");
         }
         double mean = mean(values);
         double error = deviation(values) / Math.sqrt(values.length);

@@ -8,6 +8,6 @@ public final class DamagedResults extends RuntimeException {
     /// @param file the file
     /// @param why what is wrong with it
     public DamagedResults(Path file, String why) {
-        super(file + " is damaged: " + why);
+        super(file + " is corrupt: " + why);
     }
 }

@@ -265,7 +265,7 @@ public record Draft(Mapping root) {
                 items.set(index, changed(items.get(index), rest, change));
                 yield new Sequence(list.place(), items);
             }
-            case Scalar _ -> throw new IllegalArgumentException("there is nothing in a scalar");
+            case Scalar _ -> throw new IllegalArgumentException("a scalar has no children");
         };
     }
 }

@@ -46,9 +46,9 @@ public record Fields(SequencedMap<String, Object> values) {
             if (value(parser) instanceof Fields fields && parser.nextToken() == null) {
                 return fields;
             }
-            throw new IllegalArgumentException("this is not one JSON object: " + text);
+            throw new IllegalArgumentException("expected a single JSON object; got " + text);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("this is not JSON: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("invalid JSON: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -76,7 +76,7 @@ public record Fields(SequencedMap<String, Object> values) {
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case VALUE_NULL -> "";
-            case null, default -> throw new IllegalArgumentException("there is no JSON value");
+            case null, default -> throw new IllegalArgumentException("expected a JSON value");
         };
     }
 
@@ -132,7 +132,8 @@ public record Fields(SequencedMap<String, Object> values) {
                 .filter(constant -> Kind.name((Enum<?>) constant).equals(name))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException("no " + type.getSimpleName() + ": " + name));
+                        new IllegalArgumentException(
+                                "unknown " + type.getSimpleName() + ": " + name));
     }
 
     public String text(String name) {
@@ -165,6 +166,10 @@ public record Fields(SequencedMap<String, Object> values) {
 
     private IllegalArgumentException improper(String name, RuntimeException cause) {
         return new IllegalArgumentException(
-                "a JSON object has no proper '" + name + "', but only " + values.keySet(), cause);
+                "the JSON field '"
+                        + name
+                        + "' is missing or invalid; fields present: "
+                        + values.keySet(),
+                cause);
     }
 }

@@ -31,7 +31,7 @@ public final class FolderLock implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         InUse(Path folder) {
-            super(folder.toString(), null, "another command is writing its results there");
+            super(folder.toString(), null, "another command is writing results to this directory");
         }
     }
 

@@ -21,7 +21,7 @@ final class FreshRerun {
 
     /// The record of a failure, or one that says that its rerun diverged.
     synchronized RunRecord compare(RunRecord failure, RunRecord rerun) {
-        var compared = failure.comparedWith(rerun, "in a fresh JVM");
+        var compared = failure.comparedWith(rerun, "the rerun in a fresh JVM");
         if (compared.exitCode() != RunRecord.NOT_REPEATABLE) {
             reproduced.merge(failure.signature(), failure.seed(), Math::min);
         }

@@ -21,7 +21,8 @@ public final class LocalEngine implements Engine {
     /// @param threads how many runs are made at once
     public LocalEngine(int threads) {
         if (threads < 1) {
-            throw new IllegalArgumentException("an engine needs a thread, but has " + threads);
+            throw new IllegalArgumentException(
+                    "the number of threads must be at least 1; got " + threads);
         }
         this.threads = threads;
         this.worker = new Worker(threads);

@@ -231,7 +231,7 @@ public final class RunLog implements AutoCloseable {
                 if (end + length >= size && isTorn(line)) {
                     break; // The writer was interrupted in the middle of the line.
                 }
-                throw new DamagedResults(file, "what begins at byte " + end + " is no run");
+                throw new DamagedResults(file, "invalid run record at byte " + end);
             }
             if (offsets.putIfAbsent(key.get(), end) == null && isProvisional(line)) {
                 provisional.add(key.get());

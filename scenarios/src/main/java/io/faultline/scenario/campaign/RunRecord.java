@@ -155,7 +155,7 @@ public record RunRecord(
     static RunRecord timedOut(Task task, Run run) {
         var outcome = run.result().outcome();
         var sentence =
-                "not finished after %s of real time; raise --run-timeout"
+                "did not finish within %s of real time; raise --run-timeout"
                         .formatted(Quantity.time(task.timeout().orElseThrow().toNanos()));
         var findings = new LinkedHashMap<String, String>();
         findings.put(
@@ -193,7 +193,7 @@ public record RunRecord(
 
     /// This record, unless a second run of the same went differently: then one that says so.
     public RunRecord comparedWith(RunRecord second) {
-        return comparedWith(second, "a second time");
+        return comparedWith(second, "the rerun");
     }
 
     /// A second run that the machine cut short shows no difference. Then a failure stands, and the
@@ -210,7 +210,7 @@ public record RunRecord(
             return this;
         }
         var sentence =
-                "seed %s went differently %s: %s and %s, %s and %s"
+                "seed %s is nondeterministic: %s diverged (%s vs %s; %s vs %s)"
                         .formatted(
                                 seed,
                                 how,
@@ -340,7 +340,7 @@ public record RunRecord(
         try (var in = new InflaterInputStream(deflated)) {
             return in.readAllBytes();
         } catch (IOException e) {
-            throw new IllegalArgumentException("this is no measurement: " + text, e);
+            throw new IllegalArgumentException("invalid measurement: " + text, e);
         }
     }
 
@@ -353,7 +353,7 @@ public record RunRecord(
         } catch (IllegalArgumentException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException("this is no record of a run", e);
+            throw new IllegalArgumentException("invalid run record", e);
         }
     }
 
@@ -387,7 +387,7 @@ public record RunRecord(
             case List<?> ratio -> new Ratio((Long) ratio.get(0), (Long) ratio.get(1));
             case Fields frequency -> frequency.as(Frequency.class);
             case String samples -> Samples.decode(unpacked(samples));
-            default -> throw new IllegalArgumentException("this is no measurement: " + value);
+            default -> throw new IllegalArgumentException("invalid measurement: " + value);
         };
     }
 }

@@ -43,7 +43,10 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     private Judgement defer(Judgement judgement) {
         return judgement.isVacuous() && runs.containsKey(judgement.name())
                 ? new Judgement(
-                        judgement.name(), judgement.concern(), Answer.HELD, "left to the search")
+                        judgement.name(),
+                        judgement.concern(),
+                        Answer.HELD,
+                        "checked across all runs of the search")
                 : judgement;
     }
 
@@ -65,13 +68,14 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     public Optional<String> sentence() {
         var missing = unsatisfied();
         return Optional.of(
-                        "%s of %s satisfied by some run%s"
+                        "%s of %s satisfied by at least one run%s"
                                 .formatted(
                                         Quantity.count(runs.size() - missing.size()),
                                         Quantity.count(runs.size()),
                                         missing.isEmpty()
                                                 ? ""
-                                                : "; by none: " + String.join(", ", missing)))
+                                                : "; never satisfied: "
+                                                        + String.join(", ", missing)))
                 .filter(_ -> !runs.isEmpty());
     }
 

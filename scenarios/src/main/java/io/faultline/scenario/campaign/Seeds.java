@@ -31,7 +31,7 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
         ranges = List.copyOf(ranges);
         if (part < 1 || part > parts) {
             throw new IllegalArgumentException(
-                    "there is no part " + part + " of " + parts + "; the first is 1");
+                    "the seed subset must be between 1 and " + parts + "; got " + part);
         }
     }
 
@@ -62,7 +62,7 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
     public static Seeds from(long seed, int count) {
         if (seed > Long.MAX_VALUE - (count - 1)) {
             throw new IllegalArgumentException(
-                    "there are not " + count + " seeds from " + seed + " on");
+                    count + " seeds starting at " + seed + " would exceed the largest 64-bit seed");
         }
         return new Seeds(List.of(new Range(seed, seed + count - 1)));
     }
@@ -76,12 +76,12 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
             int dots = part.indexOf("..");
             if (part.endsWith("..")) {
                 throw new IllegalArgumentException(
-                        "the seeds " + part + " have no end; say one, as in 1..1000");
+                        "a seed range must have an end, as in 1..1000; got " + part);
             }
             long from = seed(dots < 0 ? part : part.substring(0, dots));
             long to = dots < 0 ? from : seed(part.substring(dots + 2));
             if (to < from) {
-                throw new IllegalArgumentException("the seeds " + part + " run backwards");
+                throw new IllegalArgumentException("a seed range must be ascending; got " + part);
             }
             ranges.add(new Range(from, to));
         }
@@ -121,8 +121,7 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
                     : Long.parseLong(digits);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "a seed is a whole number of 64 bits, such as 42 or 0x2a, but was '%s'"
-                            .formatted(text),
+                    "a seed must be a 64-bit integer, such as 42 or 0x2a; got '%s'".formatted(text),
                     e);
         }
     }

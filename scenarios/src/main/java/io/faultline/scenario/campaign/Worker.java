@@ -275,7 +275,8 @@ public final class Worker {
                 } catch (InterruptedException e) {
                     called = true;
                 } catch (ExecutionException e) {
-                    throw new IllegalStateException("a second run broke down", e.getCause());
+                    throw new IllegalStateException(
+                            "the rerun failed with an internal error", e.getCause());
                 }
             }
         } finally {

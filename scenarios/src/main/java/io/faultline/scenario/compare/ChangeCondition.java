@@ -41,14 +41,17 @@ public record ChangeCondition(
         var parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "cannot read '%s'; a condition is a figure, > or <, and a change, as in %s"
+                    "a condition must be a metric, > or <, and a change, as in %2$s; got '%1$s'"
                             .formatted(text, EXAMPLE));
         }
         var figure = new Figure(parts.group(1).replaceAll("\\s+", " "));
         boolean counts = figure.equals(NEW_SIGNATURES);
         if (parts.group(3).isEmpty() && !counts) {
             throw new IllegalArgumentException(
-                    "'" + text + "' bounds a change, so its number needs a sign, as in " + EXAMPLE);
+                    "the bound in '"
+                            + text
+                            + "' is a change and must have a sign, as in "
+                            + EXAMPLE);
         }
         double size = Double.parseDouble(parts.group(4));
         double signed = parts.group(3).equals("-") ? -size : size;
@@ -61,16 +64,16 @@ public record ChangeCondition(
         long nanos = Quantity.nanosPer(unit);
         if (isTime ? nanos == 0 : unit != null) {
             throw new IllegalArgumentException(
-                    "'"
+                    "invalid bound in '"
                             + text
-                            + "' has no bound that fits; "
+                            + "'; "
                             + figure
                             + (counts
-                                    ? " takes a number"
+                                    ? " requires a number"
                                     : isTime
-                                            ? " takes a percentage, or a time in ns, us, ms, s, m"
-                                                    + " or h"
-                                            : " takes a percentage or a number"));
+                                            ? " requires a percentage, or a duration in ns, us, ms,"
+                                                    + " s, m or h"
+                                            : " requires a percentage or a number"));
         }
         return new ChangeCondition(
                 figure, above, isTime ? signed * nanos : signed, false, text.strip());

@@ -117,7 +117,7 @@ public final class Comparison {
                 StoredRuns.read(after, statistics, name -> named.contains(name) || isUsual(name));
         if (first.made() != second.made()) {
             throw new IllegalArgumentException(
-                    "%s is a %s and %s a %s; compare two runs, two searches or two sweeps"
+                    "%s is a %s, but %s is a %s; you must compare two runs, two searches or two sweeps"
                             .formatted(before, first.made(), after, second.made()));
         }
         for (var name : named) {
@@ -159,16 +159,16 @@ public final class Comparison {
         var mean = figure.metric() + " mean";
         if (runs.names().contains(mean) && figure.statistic().isEmpty()) {
             throw new IllegalArgumentException(
-                    "'%s' has samples; say which statistic of them, as in '%s'"
+                    "'%s' is a distribution, so you must name a statistic, as in '%s'"
                             .formatted(name, mean));
         }
         if (runs.names().contains(mean)) {
             throw new IllegalArgumentException(
-                    "%s has no '%s' for every sample, but mean, p50, p90, p99, p99.9 and max"
+                    "%s does not record '%s'; available statistics: mean, p50, p90, p99, p99.9 and max"
                             .formatted(runs.path(), name));
         }
         throw new IllegalArgumentException(
-                "no run in %s has a figure '%s'; there are %s, and %s"
+                "no run in %s has the metric '%s'; available: %s, %s"
                         .formatted(
                                 runs.path(),
                                 name,
@@ -410,22 +410,20 @@ public final class Comparison {
                 && !before.name().isEmpty()
                 && !after.name().isEmpty()) {
             remarks.add(
-                    "the scenarios are different ones, %s and %s: figures can be compared, but say"
-                                    .formatted(before.name(), after.name())
-                            + " nothing of one change");
+                    "the scenarios differ (%s and %s), so the metrics do not show the effect of a single change"
+                            .formatted(before.name(), after.name()));
         }
         if (!before.madeBy().equals(after.madeBy())
                 && !before.madeBy().versions().isEmpty()
                 && !after.madeBy().versions().isEmpty()) {
             remarks.add(
-                    "base was made by faultline %s, and new by %s: what was corrected in between"
-                                    .formatted(before.madeBy(), after.madeBy())
-                            + " differs, too");
+                    "base was produced by Faultline %s and new by %s, which may also cause differences"
+                            .formatted(before.madeBy(), after.madeBy()));
         }
         if (!pairing.sameSeeds() && !pairing.pairs().isEmpty()) {
             remarks.add(
-                    "no seed is on both sides, so chance differs within each pair, and it takes"
-                            + " larger differences to show");
+                    "the two sides share no seeds, so each pair includes random variation and only"
+                            + " larger differences are significant");
         }
         leftOut(remarks, before, after);
         leftOut(remarks, after, before);
@@ -437,7 +435,7 @@ public final class Comparison {
         var cells = one.cells().stream().filter(cell -> !values.contains(cell.values())).toList();
         if (!cells.isEmpty()) {
             remarks.add(
-                    "%s of %s, which %s does not have: %s%s"
+                    "ignored %s of %s with no counterpart in %s: %s%s"
                             .formatted(
                                     Quantity.count(cells.size(), "cell"),
                                     one.path(),
@@ -455,7 +453,7 @@ public final class Comparison {
         long left = runs - pairing.runs().size();
         if (left > 0) {
             remarks.add(
-                    "%s of %s, for which %s has none"
+                    "ignored %s of %s with no counterpart in %s"
                             .formatted(Quantity.count(left, "run"), one.path(), other.path()));
         }
     }

@@ -32,7 +32,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
     private static final int MOST_ROWS = 30;
     private static final int MOST_FINDINGS = 6;
     private static final List<String> COLUMNS =
-            List.of("Figure", "Base", "New", "Change", "95 % interval");
+            List.of("Metric", "Base", "New", "Change", "95 % interval");
 
     static ComparisonPage of(Comparison comparison) {
         boolean isRun = comparison.pairing().before().made() == Made.RUN;
@@ -82,15 +82,15 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
         settings(html);
         if (timelines.isPresent()) {
             fork(Fork.of(before.orElseThrow(), after.orElseThrow()), html);
-            CampaignHtml.section("Both on one clock", html);
+            CampaignHtml.section("Aligned timelines", html);
             timelines.get().write(html);
         } else if (comparison.pairing().before().made() == Made.RUN) {
-            html.raw("<p class=\"note\">There are no timelines: report.html is not beside both");
-            html.raw(" results, or is of a version that had none.</p>\n");
+            html.raw("<p class=\"note\">No timelines: report.html is missing from one of the");
+            html.raw(" results, or comes from a Faultline version without timelines.</p>\n");
         }
         figures(html);
         failures("New failures", comparison.newFailures(), html);
-        failures("Vanished failures", comparison.vanishedFailures(), html);
+        failures("Failures no longer seen", comparison.vanishedFailures(), html);
         conditions(html);
     }
 
@@ -204,17 +204,17 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
     }
 
     private static void fork(Fork fork, Html html) {
-        CampaignHtml.section("What differs first", html);
+        CampaignHtml.section("First divergence", html);
         if (fork.isNone()) {
-            html.element("p", "Nothing: all that the pages tell is the same.");
+            html.element("p", "None: both reports show the same events.");
             return;
         }
         html.write(
                 "<p class=\"look\">%s</p>",
                 fork.alike() == 0
-                        ? "The runs differ from their first event on."
-                        : "The first %s are the same. Then:"
-                                .formatted(Quantity.count(fork.alike(), "event")));
+                        ? "The runs differ from the first event."
+                        : "The runs diverge after %s:"
+                                .formatted(Quantity.count(fork.alike(), "identical event")));
         html.raw("<div class=\"pair\">");
         events("Base", 1, fork.before(), html);
         events("New", 2, fork.after(), html);
@@ -230,7 +230,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
             html.text(event.text());
             html.raw("</li>");
         }
-        html.raw(events.isEmpty() ? "<li>nothing more</li>" : "");
+        html.raw(events.isEmpty() ? "<li>no more events</li>" : "");
         html.raw("</ol></div>");
     }
 
@@ -241,7 +241,9 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
             return;
         }
         CampaignHtml.section(
-                shown.isEmpty() ? "Figures that differ, perhaps by chance" : "Figures that differ",
+                shown.isEmpty()
+                        ? "Metrics that differ, possibly due to noise"
+                        : "Metrics that differ significantly",
                 html);
         table(
                 COLUMNS,
@@ -260,7 +262,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
         if (!failures.isEmpty()) {
             CampaignHtml.section(title, html);
             table(
-                    List.of("What went wrong", "Runs", "As with seed"),
+                    List.of("Failure", "Runs", "Example seed"),
                     failures.stream()
                             .map(it ->
                                     List.of(
@@ -274,9 +276,9 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
 
     private void conditions(Html html) {
         if (!comparison.isDefault()) {
-            CampaignHtml.section("What counts as a regression", html);
+            CampaignHtml.section("Regression conditions", html);
             table(
-                    List.of("Condition", "Answer"),
+                    List.of("Condition", "Result"),
                     comparison.conditions().entrySet().stream()
                             .map(it ->
                                     List.of(

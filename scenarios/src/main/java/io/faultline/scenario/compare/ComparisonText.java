@@ -42,7 +42,7 @@ record ComparisonText(Comparison comparison) {
         settings(lines);
         figures(lines);
         failures(lines, "new failure", comparison.newFailures());
-        failures(lines, "vanished", comparison.vanishedFailures());
+        failures(lines, "disappeared", comparison.vanishedFailures());
         verdicts(lines);
         conditions(lines);
         return String.join("\n", lines) + "\n";
@@ -68,12 +68,12 @@ record ComparisonText(Comparison comparison) {
             case NOTHING_COMPARED -> "no run has a counterpart on the other side";
             case IDENTICAL ->
                     Quantity.count(comparison.pairing().runs().size(), "run")
-                            + " went as before, event by event";
+                            + " unchanged, event for event";
             case DIFFERENT ->
                     comparison.isJudgedOtherwise()
                             ? String.join(", ", changedVerdicts())
                                     + (comparison.pairing().isIdentical()
-                                            ? ", though all went as before, event by event"
+                                            ? ", although the events are identical"
                                             : "")
                             : sentence(comparison.shown().getFirst()) + andVerdicts();
             case NO_DIFFERENCE_SHOWN ->
@@ -87,12 +87,12 @@ record ComparisonText(Comparison comparison) {
     private String notShown(int pairs) {
         var all = Quantity.count(pairs, "pair") + " of runs";
         if (comparison.measured().isEmpty()) {
-            return "no figure differs in " + all;
+            return "no metric differs in " + all;
         }
-        return "no difference can be shown with "
+        return "no significant difference with "
                 + all
                 + (pairs < comparison.neededPairs()
-                        ? "; that takes %s or more".formatted(comparison.neededPairs())
+                        ? "; at least %s are needed".formatted(comparison.neededPairs())
                         : "");
     }
 
@@ -117,8 +117,8 @@ record ComparisonText(Comparison comparison) {
             if (condition.getValue() == Answer.MET) {
                 var figure = condition.getKey().figure();
                 return (figure.equals(ChangeCondition.NEW_SIGNATURES)
-                                ? Quantity.count(comparison.newFailures().size(), "new signature")
-                                        + " of failures"
+                                ? Quantity.count(
+                                        comparison.newFailures().size(), "new failure signature")
                                 : sentence(comparison.pairing().difference(figure)))
                         + andVerdicts();
             }
@@ -126,7 +126,7 @@ record ComparisonText(Comparison comparison) {
         var pair = comparison.pairing().runs().getFirst();
         var findings = pair.after().findings().entrySet().stream().findFirst();
         return comparison.verdicts().isEmpty()
-                ? "the run ends with %s, and did with %s"
+                ? "the run exits with %s, previously %s"
                         .formatted(pair.after().exitCode(), pair.before().exitCode())
                 : comparison.verdicts().firstEntry().getKey()
                         + findings.map(it -> ": " + it.getKey() + ", " + it.getValue()).orElse("");
@@ -135,13 +135,13 @@ record ComparisonText(Comparison comparison) {
     private static String sentence(Difference difference) {
         var figure = difference.figure();
         if (figure.equals(Figure.FAILING)) {
-            return "%s of all runs fail, and %s did before"
+            return "%s of runs fail, previously %s"
                     .formatted(figure.written(difference.to()), figure.written(difference.from()));
         }
-        return "%s has %s from %s to %s"
+        return "%s %s from %s to %s"
                 .formatted(
                         figure,
-                        difference.change() > 0 ? "grown" : "shrunk",
+                        difference.change() > 0 ? "rose" : "fell",
                         figure.written(difference.from()),
                         figure.written(difference.to()));
     }
@@ -172,21 +172,21 @@ record ComparisonText(Comparison comparison) {
                 ? "nothing"
                 : Quantity.count(pairs, "pair")
                         + (pairing.cells().size() > 1
-                                ? " of " + Quantity.count(pairing.cells().size(), "cell")
+                                ? " in " + Quantity.count(pairing.cells().size(), "cell")
                                 : " of runs")
                         + (pairing.sameSeeds()
-                                ? ", each with one seed: " + seeds(pairing.seeds())
-                                : ", in the order of their seeds");
+                                ? ", paired by seed: " + seeds(pairing.seeds())
+                                : ", paired in seed order");
     }
 
     private void settings(List<String> lines) {
         if (!comparison.knowsSettings()) {
-            lines.add(row("settings", "not known; scenario.resolved.yaml is not there"));
+            lines.add(row("settings", "unknown; scenario.resolved.yaml is missing"));
             return;
         }
         var settings = comparison.settings();
         if (settings.isEmpty()) {
-            lines.add(row("settings", "the same"));
+            lines.add(row("settings", "identical"));
         }
         settings.stream()
                 .limit(MOST_LINES)
@@ -198,8 +198,8 @@ record ComparisonText(Comparison comparison) {
     private static String written(Setting setting) {
         return setting.path()
                 + ": "
-                + (setting.after().isEmpty() ? "left out" : setting.after())
-                + (setting.before().isEmpty() ? ", new" : ", was " + setting.before());
+                + (setting.after().isEmpty() ? "not set" : setting.after())
+                + (setting.before().isEmpty() ? ", was not set" : ", was " + setting.before());
     }
 
     private static void more(List<String> lines, int all) {
@@ -216,7 +216,7 @@ record ComparisonText(Comparison comparison) {
         if (!table.isEmpty()) {
             lines.add("");
             var rows = new ArrayList<String[]>();
-            var title = shown.isEmpty() ? "measured, may be chance" : "differs";
+            var title = shown.isEmpty() ? "measured, may be noise" : "significant";
             rows.add(new String[] {title, "base", "new", "change", "95 % interval"});
             table.stream().limit(MOST_FIGURES).map(ComparisonText::cells).forEach(rows::add);
             align(lines, rows);
@@ -227,9 +227,9 @@ record ComparisonText(Comparison comparison) {
         }
         var others = new ArrayList<String>();
         add(others, table.size() - MOST_FIGURES, "like these");
-        add(others, shown.isEmpty() ? 0 : measured.size() - shown.size(), "may differ by chance");
-        add(others, comparison.differences().size() - measured.size(), "the same");
-        lines.add(GAP + "further figures: " + String.join(", ", others));
+        add(others, shown.isEmpty() ? 0 : measured.size() - shown.size(), "not significant");
+        add(others, comparison.differences().size() - measured.size(), "unchanged");
+        lines.add(GAP + "other metrics: " + String.join(", ", others));
     }
 
     private static void add(List<String> counts, int count, String what) {
@@ -300,9 +300,9 @@ record ComparisonText(Comparison comparison) {
                 .forEach((condition, answer) -> {
                     var said =
                             switch (answer) {
-                                case MET -> "a regression";
+                                case MET -> "regression";
                                 case NOT_MET -> "no regression";
-                                case OPEN -> "may be chance; compare more seeds";
+                                case OPEN -> "not significant; compare more seeds";
                             };
                     lines.add(row("fail if", condition + ": " + said));
                 });

@@ -86,7 +86,7 @@ public final class Ascents implements AutoCloseable {
     public static MadeBy madeBy(Path folder) throws IOException {
         var file = folder.resolve(NAME);
         if (!Files.exists(file)) {
-            throw new IllegalArgumentException("there is no estimate in " + folder);
+            throw new IllegalArgumentException("no estimate found in " + folder);
         }
         try (var lines = Files.lines(file)) {
             return MadeBy.in(lines.findFirst().orElse(""));
@@ -125,8 +125,8 @@ public final class Ascents implements AutoCloseable {
         if (lines.size() > 1 && !lines.getLast().equals(END)) {
             var folder = file.getParent();
             throw new IllegalArgumentException(
-                    ("%s has an estimate that did not come to its end; go on with --resume"
-                                    + " %s, or choose another folder with --out")
+                    ("%s contains an unfinished estimate; continue with --resume %s, or choose"
+                                    + " another directory with --out")
                             .formatted(folder, ShellWords.quoted(folder.toString())));
         }
     }
@@ -137,7 +137,7 @@ public final class Ascents implements AutoCloseable {
         var whole = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
         if (whole.isEmpty() || !isSame(whole.getFirst(), plan)) {
             throw new IllegalArgumentException(
-                    "the estimate in %s is another one: scenario, --set, --event, --runs and --plain must be the same; only --repeat may change"
+                    "the estimate in %s has different settings: the scenario, --set, --event, --runs and --plain must be the same; only --repeat may change"
                             .formatted(file.getParent()));
         }
         var all = MadeBy.in(whole.getFirst()).and(version);

@@ -48,7 +48,7 @@ record Branch(long seed, List<Reroll> rerolls) {
     private static void check(Outcome outcome) {
         if (outcome.ending() == Ending.BUDGET) {
             throw new IllegalArgumentException(
-                    "a run was not over after %s; allow more with limits.events"
+                    "a run did not finish within %s; raise limits.events"
                             .formatted(Quantity.count(outcome.events(), "event")));
         }
     }

@@ -42,7 +42,7 @@ public record EstimatePage(
                     steps(it, html);
                 },
                 () -> html.raw("<p class=\"note\">No repetition is complete yet.</p>\n"));
-        CampaignHtml.section("Repeat it", html);
+        CampaignHtml.section("Reproduce the estimate", html);
         html.raw("<div class=\"card\">");
         CampaignHtml.command("Estimate", command, html);
         html.raw("</div>\n");
@@ -56,7 +56,7 @@ public record EstimatePage(
                     "estimate",
                     "Interrupted",
                     scenario,
-                    "What is known so far is below; --resume goes on with it.");
+                    "The results so far are below; continue with --resume.");
         }
         var estimate = found.orElseThrow();
         boolean isSeen = estimate.probability() > 0;
@@ -65,14 +65,14 @@ public record EstimatePage(
                 isSeen ? '%' : '?',
                 "estimate",
                 isSeen ? Quantity.share(estimate.probability()) : "Not seen",
-                (isSeen ? "of the runs of " + scenario + " have " : scenario + ": ")
+                (isSeen ? "of the runs of " + scenario + " reach " : scenario + ": ")
                         + estimate.peril().name(),
                 estimate.interval()
                         .map(Confidence::percent)
                         .map(ends ->
                                 "Between %s and %s, at 95 %% confidence."
                                         .formatted(ends.getFirst(), ends.getLast()))
-                        .orElse("How sure that is needs more than one repetition."));
+                        .orElse("A confidence interval requires more than one repetition."));
     }
 
     private void facts(Estimate estimate, Html html) {
@@ -89,16 +89,15 @@ public record EstimatePage(
     private static String worth(Estimate estimate) {
         return estimate.worth()
                 .filter(_ -> !estimate.isPlain())
-                .map(worth ->
-                        ", which say as much as " + Quantity.count(worth) + " independent ones")
+                .map(worth -> ", equivalent to " + Quantity.count(worth) + " independent runs")
                 .orElse("");
     }
 
     private static void steps(Estimate estimate, Html html) {
-        CampaignHtml.section("The way to the event", html);
+        CampaignHtml.section("Steps towards the event", html);
         html.raw("<div class=\"card\"><div class=\"scroll\"><table class=\"numbers steps\">");
         html.raw("<thead><tr><th>Step</th><th class=\"number\">Runs</th>");
-        html.raw("<th class=\"number\">Reached it</th><th>Share</th></tr></thead><tbody>\n");
+        html.raw("<th class=\"number\">Reached</th><th>Fraction</th></tr></thead><tbody>\n");
         for (int i = 0; i < estimate.steps().size(); i++) {
             var step = estimate.steps().get(i);
             html.raw("<tr>");
@@ -106,7 +105,7 @@ public record EstimatePage(
                     "td",
                     estimate.isPlain() ? estimate.peril().name() : estimate.peril().step(i + 1));
             html.number("Runs", Quantity.count(step.runs()));
-            html.number("Reached it", Quantity.count(step.reached()));
+            html.number("Reached", Quantity.count(step.reached()));
             html.raw("<td>");
             CampaignHtml.bar(step.share(), html);
             html.raw("</td></tr>\n");
@@ -114,9 +113,9 @@ public record EstimatePage(
         html.raw("</tbody></table></div>\n<p class=\"note\">");
         html.text(
                 estimate.isPlain()
-                        ? "All runs are independent of each other."
-                        : "Runs that reach a step are continued with other random numbers. The"
-                                + " product of the shares is the probability.");
+                        ? "All runs are independent."
+                        : "Runs that reach a step are continued with different random numbers. The"
+                                + " probability is the product of the fractions.");
         html.raw("</p></div>\n");
     }
 }

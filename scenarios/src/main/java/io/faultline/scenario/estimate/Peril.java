@@ -28,8 +28,7 @@ public record Peril(String name, int steps, boolean isQuorumLoss) {
         int partitions = scenario.topology().partitions();
         if (partitions == 0) {
             throw new IllegalArgumentException(
-                    "what can be estimated is about partitions, and %s has none"
-                            .formatted(scenario.name()));
+                    "estimate requires shards, but %s defines none".formatted(scenario.name()));
         }
         if (name.equals(QUORUM_LOSS)) {
             return new Peril(name, partitions - partitions / 2, true);
@@ -43,7 +42,7 @@ public record Peril(String name, int steps, boolean isQuorumLoss) {
         int steps = Integer.parseInt(down.group(1));
         if (steps > partitions) {
             throw new IllegalArgumentException(
-                    "%s cannot happen, since there are %s partitions; ask for fewer"
+                    "%s cannot happen, because topology.partitions is %s; choose a smaller number"
                             .formatted(name, partitions));
         }
         return new Peril(name, steps, false);

@@ -66,8 +66,8 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         coverage(html);
         growth(html);
         if (howFar.isEmpty()) {
-            html.raw("<p class=\"note\">Beside this page: <code>summary.json</code> has ");
-            html.raw("every number, <code>runs.ndjson</code> every run.</p>\n");
+            html.raw("<p class=\"note\">In this directory, <code>summary.json</code> contains ");
+            html.raw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
         }
     }
 
@@ -104,7 +104,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return "No run was counted: this search proves nothing.";
         }
         if (summary.failures() > 0) {
-            return "%s of %s failed, with %s of failures."
+            return "%s of %s failed, with %s."
                     .formatted(
                             Quantity.count(summary.failures()),
                             Quantity.count(runs, "run"),
@@ -112,22 +112,22 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                     report.groups().stream()
                                             .filter(group -> group.getValue().exitCode() != 2)
                                             .count(),
-                                    "kind"));
+                                    "distinct failure"));
         }
         if (summary.runs(2) == runs) {
-            return "None of %s was conclusive: this search proves nothing."
+            return "No run was conclusive (%s in total): this search proves nothing."
                     .formatted(Quantity.count(runs, "run"));
         }
         return summary.runs(2) > 0
-                ? "No run failed, but %s of %s proved nothing."
+                ? "No run failed, but the verdict was inconclusive for %s of %s."
                         .formatted(Quantity.count(summary.runs(2)), Quantity.count(runs, "run"))
                 : report.failureProbability()
                         .map(share ->
-                                "No run failed, so fewer than %s of all seeds do, at 95 %% confidence."
+                                "No run failed: fewer than %s of all seeds fail, at 95 %% confidence."
                                         .formatted(share.percent().getLast()))
                         .orElse(
                                 summary.isOneRun()
-                                        ? "No run failed, but all seeds gave the same run."
+                                        ? "No run failed, but all seeds produced the same run."
                                         : "No run failed.");
     }
 
@@ -135,10 +135,10 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var summary = report.summary();
         var facts = new LinkedHashMap<String, String>();
         facts.put("Seeds", report.seeds());
-        facts.put("Failing", capital(report.probability()));
+        facts.put("Failure rate", capital(report.probability()));
         facts.put(
-                "Repeatable",
-                "%s of %s made twice, of which %s differed"
+                "Determinism",
+                "%s of %s rerun, %s diverged"
                         .formatted(
                                 Quantity.count(summary.twice()),
                                 Quantity.count(summary.runs(), "run"),
@@ -161,7 +161,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                     "p",
                     "… and "
                             + Quantity.count(groups.size() - MOST_GROUPS)
-                            + " more kinds of failures, which summary.json has.");
+                            + " more; see summary.json.");
         }
     }
 
@@ -171,7 +171,9 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return;
         }
         CampaignHtml.section("Assertions", html);
-        html.raw("<div class=\"card\"><p>Some run must satisfy each of these, or the search is");
+        html.raw(
+                "<div class=\"card\"><p>At least one run must satisfy each assertion, or the search"
+                        + " is");
         html.raw(" inconclusive.</p><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
         html.raw("<th class=\"number\">Runs</th><th>Assertion</th></tr></thead><tbody>");
         runs.forEach((name, count) -> {
@@ -187,10 +189,11 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         if (report.summary().found().isEmpty()) {
             return;
         }
-        CampaignHtml.section("Found", html);
+        CampaignHtml.section("Other findings", html);
         html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
         html.raw(
-                "<th class=\"number\">Runs</th><th>Finding</th><th>First</th></tr></thead><tbody>");
+                "<th class=\"number\">Runs</th><th>Finding</th><th>First"
+                        + " occurrence</th></tr></thead><tbody>");
         for (var seen : report.found()) {
             html.raw("<tr>");
             html.number("Runs", Quantity.count(seen.getValue().count()));
@@ -198,16 +201,19 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.element("code", seen.getKey());
             html.raw("</td><td>");
             html.text(
-                    "With seed "
+                    "Seed "
                             + seen.getValue().seed()
-                            + " "
+                            + ": "
                             + Quantity.inMilliseconds(seen.getValue().sentence())
                             + ".");
             html.raw("</td></tr>\n");
         }
         html.raw(
-                "</tbody></table></div>\n<p class=\"note\">The scenario says nothing of this, so ");
-        html.raw("these runs did not fail for it. With <code>--strict</code> they do.</p></div>\n");
+                "</tbody></table></div>\n"
+                        + "<p class=\"note\">No expectation covers these findings, so ");
+        html.raw(
+                "they did not fail the runs. Use <code>--strict</code> to fail on"
+                        + " them.</p></div>\n");
     }
 
     private void group(Map.Entry<String, Summary.Group> entry, Html html) {
@@ -221,7 +227,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         html.element("code", entry.getKey());
         html.raw("</h3>\n");
         var findings = new ArrayList<>(group.findings().entrySet());
-        html.raw("<p>First with seed <b>" + group.seed() + "</b>");
+        html.raw("<p>First seen with seed <b>" + group.seed() + "</b>");
         html.text(
                 findings.isEmpty()
                         ? "."
@@ -229,7 +235,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         html.raw("</p>\n");
         if (findings.size() > 1) {
             html.raw("<details><summary>");
-            html.text(Quantity.count(findings.size() - 1, "further finding") + " in that run");
+            html.text(Quantity.count(findings.size() - 1, "more finding") + " in that run");
             html.raw("</summary><ul>");
             for (var finding : findings.subList(1, findings.size())) {
                 html.raw("<li>");
@@ -251,7 +257,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.text(shrunk.line());
             html.raw(": <a href=\"");
             html.raw(SearchReport.folder(group.seed()) + "/" + ShrinkPage.NAME);
-            html.raw("\">what was left out</a>.</p>\n");
+            html.raw("\">see what was removed</a>.</p>\n");
             CampaignHtml.text("Smallest scenario", shrunk.yaml(), html);
         } else if (report.firstFailures().containsKey(entry.getKey())) {
             CampaignHtml.command("Shrink", instead(run, "shrink"), html);
@@ -269,16 +275,16 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var never = report.neverHitTogether();
         var kinds = new TreeSet<>(coverage.runs().keySet());
         kinds.addAll(never.keySet());
-        CampaignHtml.section("Faults in each phase of a recovery", html);
+        CampaignHtml.section("Fault coverage by recovery phase", html);
         html.raw("<div class=\"card\">");
         if (kinds.isEmpty()) {
-            html.raw("<p>No fault was planned, so none met a recovery.</p></div>\n");
+            html.raw("<p>No faults were planned, so none overlapped a recovery.</p></div>\n");
             return;
         }
         html.raw(
-                "<p class=\"look\"><b>What to look for.</b> The number of runs in which a kind of"
-                        + " fault ");
-        html.raw("was in effect during a phase of a recovery. A pair with <b>never</b> was not ");
+                "<p class=\"look\"><b>What to look for.</b> Each cell counts the runs in which a"
+                        + " kind of fault ");
+        html.raw("was active during a recovery phase. A pair marked <b>never</b> was not ");
         html.raw("tested.</p>\n<div class=\"scroll\" tabindex=\"0\">");
         html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
         Coverage.phases().forEach(phase -> html.raw("<th scope=\"col\">" + phase + "</th>"));
@@ -309,8 +315,8 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return;
         }
         html.raw("<div class=\"scroll\"><table class=\"numbers growth\"><thead><tr>");
-        html.raw("<th class=\"number\">Seeds</th><th class=\"number\">Kinds of failures</th>");
-        html.raw("<th></th><th class=\"number\">Pairs of fault and phase</th><th></th>");
+        html.raw("<th class=\"number\">Seeds</th><th class=\"number\">Distinct failures</th>");
+        html.raw("<th></th><th class=\"number\">Fault–phase pairs</th><th></th>");
         html.raw("</tr></thead><tbody>\n");
         long ways = ways(Long.MAX_VALUE);
         long meetings = meetings(Long.MAX_VALUE);
@@ -322,8 +328,8 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             known = ways(runs) + meetings(runs);
             html.raw("<tr>");
             html.number("Seeds", Quantity.count(runs));
-            grown("Kinds of failures", ways(runs), ways, html);
-            grown("Pairs of fault and phase", meetings(runs), meetings, html);
+            grown("Distinct failures", ways(runs), ways, html);
+            grown("Fault–phase pairs", meetings(runs), meetings, html);
             html.raw("</tr>\n");
         }
         html.raw("</tbody></table></div>\n<details><summary>All new findings</summary>");
@@ -360,9 +366,9 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return runs == 0 ? "Nothing was run." : "No seed found anything new.";
         }
         long since = runs - news.getLast().runs();
-        var last = "Seed " + news.getLast().seed() + " was the last with something new";
+        var last = "Seed " + news.getLast().seed() + " was the last to find something new";
         return since == 0
-                ? last + " and the last of all, so more seeds may find more."
+                ? last + ". It was also the last seed run, so more seeds may find more."
                 : last + ". " + Quantity.count(since, "seed") + " after it found nothing new.";
     }
 

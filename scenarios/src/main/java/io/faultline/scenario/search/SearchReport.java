@@ -57,8 +57,8 @@ public record SearchReport(
 
     /// That the seeds of a search make no difference.
     private static final String ONE_RUN =
-            "all seeds gave the same run, to the nanosecond, so they say as much as one: nothing"
-                + " that happens depends on chance; topology.startJitter=0ms..500ms changes that";
+            "all seeds produced an identical run, so they count as one: nothing in the scenario is"
+                    + " random; add randomness with topology.startJitter=0ms..500ms";
 
     /// A number above this is a seed, and not a count of seeds.
     private static final long MOST_MEANT = 1_000_000_000;
@@ -238,20 +238,17 @@ public record SearchReport(
                                 Quantity.count(summary.runs(2))));
         long different = summary.runs(RunRecord.NOT_REPEATABLE);
         lines.add(
-                "repeatable     %s%s made twice, and %s"
+                "determinism    %s rerun, %s diverged"
                                 .formatted(
                                         Quantity.count(summary.twice(), "run"),
-                                        summary.twice() == 1 ? " was" : " were",
-                                        different == 0
-                                                ? "none differed"
-                                                : Quantity.count(different) + " differed")
+                                        different == 0 ? "none" : Quantity.count(different))
                         + (wereFailuresRerun()
                                 ? "; the first failure of each kind was rerun in a fresh JVM"
                                 : ""));
         summary.assertions().sentence().ifPresent(it -> lines.add("assertions     " + it));
-        lines.add("failing seeds  " + probability());
+        lines.add("failure rate   " + probability());
         if (!neverHitTogether().isEmpty()) {
-            lines.add("never hit together: " + apart());
+            lines.add("never overlapped: " + apart());
         }
         for (var entry : groups()) {
             var group = entry.getValue();
@@ -277,10 +274,10 @@ public record SearchReport(
         }
         if (!summary.found().isEmpty()) {
             lines.add("");
-            lines.add("found beside that (--strict fails on it)");
+            lines.add("other findings (--strict fails on these)");
             for (var seen : found()) {
                 lines.add(
-                        "  %s × %s, as with seed %s %s"
+                        "  %s × %s, e.g. seed %s: %s"
                                 .formatted(
                                         Quantity.count(seen.getValue().count()),
                                         seen.getKey(),
@@ -312,8 +309,8 @@ public record SearchReport(
         return all.getFirst()
                 + (all.size() == 1
                         ? ""
-                        : "; so with %s (coverage.never in summary.json)"
-                                .formatted(Quantity.count(all.size() - 1, "further fault")));
+                        : "; likewise for %s (coverage.never in summary.json)"
+                                .formatted(Quantity.count(all.size() - 1, "more fault")));
     }
 
     /// The first line.
@@ -340,7 +337,7 @@ public record SearchReport(
         if (ending == Campaign.Ending.BUDGET && all < Long.MAX_VALUE) {
             return new Headline(
                     verdict,
-                    "%s, %s of %s only"
+                    "%s, only %s of %s"
                             .formatted(
                                     name,
                                     Quantity.count(summary.runs()),
@@ -356,13 +353,13 @@ public record SearchReport(
     /// Which they were. A number by itself is one seed, which may not be what was meant by it.
     String seeds() {
         if (!isOneSeed()) {
-            return "%s, of which %s counted: %s"
+            return "%s (%s counted): %s"
                     .formatted(plan.seeds(), Quantity.count(summary.runs()), ending.sentence());
         }
         long seed = plan.seeds().iterator().next();
-        var one = "one was run, number " + seed;
+        var one = "only seed " + seed + " was run";
         return seed > 1 && seed <= MOST_MEANT
-                ? one + "; " + Quantity.count(seed) + " seeds are --seeds 1.." + seed
+                ? one + "; to run " + Quantity.count(seed) + " seeds, use --seeds 1.." + seed
                 : one;
     }
 
@@ -373,9 +370,9 @@ public record SearchReport(
                         summary.isOneRun()
                                 ? ONE_RUN
                                 : summary.runs() == summary.runs(2)
-                                        ? "nothing is known, since no run was conclusive"
-                                        : "not estimated, since the search ended because of what it"
-                                                + " found");
+                                        ? "unknown, because no run was conclusive"
+                                        : "not estimated, because the search stopped based on its"
+                                                + " findings");
     }
 
     private String interval(Confidence bounds) {
@@ -387,8 +384,9 @@ public record SearchReport(
                             ends.getLast());
         }
         return bounds.high() == 1
-                ? "more than %s of all fail, at 95 %% confidence".formatted(ends.getFirst())
-                : "between %s and %s of all fail, at 95 %% confidence".formatted(ends.toArray());
+                ? "more than %s of all seeds fail, at 95 %% confidence".formatted(ends.getFirst())
+                : "between %s and %s of all seeds fail, at 95 %% confidence"
+                        .formatted(ends.toArray());
     }
 
     /// @param isLong whether it quotes a program, or ends with a remedy

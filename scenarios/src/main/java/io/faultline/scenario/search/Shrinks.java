@@ -67,7 +67,8 @@ public record Shrinks(LocalEngine engine, Duration budget) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw new IllegalStateException("shrinking broke down", e.getCause());
+            throw new IllegalStateException(
+                    "shrinking failed with an internal error", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);

@@ -23,8 +23,8 @@ record SpreadTables(Summary summary) {
     /// The greatest time on an axis is so many times the least that can be told from nothing.
     private static final double REACH = 1e4;
 
-    private static final List<String> TIMES = List.of("Median", "p99", "Longest");
-    private static final List<String> NUMBERS = List.of("Least", "Median", "Most");
+    private static final List<String> TIMES = List.of("Median", "p99", "Max");
+    private static final List<String> NUMBERS = List.of("Min", "Median", "Max");
 
     /// What is drawn of one metric.
     ///
@@ -63,15 +63,16 @@ record SpreadTables(Summary summary) {
             times(drawn, others, html);
             html.element(
                     "p",
-                    "All samples of all runs. The pictures have one logarithmic axis, up to "
+                    "Samples are pooled across runs. The histograms share one logarithmic axis, up"
+                            + " to "
                             + Quantity.time(axis)
                             + ".");
             html.raw("</div>\n");
         }
         if (!numbers.isEmpty()) {
             html.raw("<div class=\"card\">");
-            table("In each run", NUMBERS, numbers, html);
-            html.element("p", "What is the same in every run is left out.");
+            table("Per run", NUMBERS, numbers, html);
+            html.element("p", "Metrics with the same value in every run are omitted.");
             html.raw("</div>\n");
         }
         CampaignHtml.meanings(
@@ -81,13 +82,13 @@ record SpreadTables(Summary summary) {
 
     private static void times(List<Row> drawn, List<Row> others, Html html) {
         if (!drawn.isEmpty()) {
-            table("Time", TIMES, drawn, html);
+            table("Duration", TIMES, drawn, html);
         }
         if (!others.isEmpty()) {
             html.raw("<details" + (drawn.isEmpty() ? " open" : "") + "><summary>");
-            html.text(Quantity.count(others.size(), "further time"));
+            html.text(Quantity.count(others.size(), "more duration"));
             html.raw("</summary>");
-            table("Time", TIMES, others, html);
+            table("Duration", TIMES, others, html);
             html.raw("</details>\n");
         }
     }
@@ -149,7 +150,8 @@ record SpreadTables(Summary summary) {
         for (var column : columns) {
             html.raw("<th class=\"number\">" + column + "</th>");
         }
-        html.raw("<th class=\"number\">with seed</th><th>Distribution</th></tr></thead><tbody>\n");
+        html.raw(
+                "<th class=\"number\">Seed of max</th><th>Distribution</th></tr></thead><tbody>\n");
         for (var row : rows) {
             html.raw("<tr><td>");
             html.element("code", row.name());
@@ -157,7 +159,7 @@ record SpreadTables(Summary summary) {
             for (int i = 0; i < columns.size(); i++) {
                 html.number(columns.get(i), row.texts().get(i));
             }
-            html.number("with seed", Long.toString(row.seed()));
+            html.number("Seed of max", Long.toString(row.seed()));
             html.raw("<td>");
             CampaignHtml.distribution(row.counts(), html);
             html.raw("</td></tr>\n");

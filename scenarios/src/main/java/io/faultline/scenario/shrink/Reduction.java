@@ -75,7 +75,7 @@ final class Reduction {
         for (var path : left) {
             if (draft.at(path).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "there is nothing at '%s' in %s%s"
+                        "the path '%s' does not exist in %s%s"
                                 .formatted(
                                         path,
                                         scenario.name(),
@@ -211,7 +211,7 @@ final class Reduction {
         try {
             return run.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a run broke down", e.getCause());
+            throw new IllegalStateException("a run failed with an internal error", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);

@@ -53,9 +53,9 @@ public record ShrinkPage(ShrinkReport report) {
                             "Found in "
                                     + Quantity.count(shrunk.runs(), "run")
                                     + (shrunk.complete()
-                                            ? "; nothing more can be left out."
-                                            : "; the time was over before all was tried, so"
-                                                    + " more may be left out."));
+                                            ? "; nothing more can be removed."
+                                            : "; the time budget ran out, so the scenario may not"
+                                                    + " be minimal."));
                     html.raw("\n");
                     smallest(html);
                     leftOut(html);
@@ -63,13 +63,13 @@ public record ShrinkPage(ShrinkReport report) {
     }
 
     private void smallest(Html html) {
-        CampaignHtml.section("The smallest scenario", html);
+        CampaignHtml.section("Smallest scenario", html);
         html.raw("<div class=\"card\">");
         CampaignHtml.text("Smallest scenario", report.yaml(), html);
-        html.raw("<p>It is in the file <code>shrunk.yaml</code> beside this page; in its folder, ");
-        html.raw("this runs it:</p>\n");
+        html.raw("<p>The scenario is saved as <code>shrunk.yaml</code> next to this report. ");
+        html.raw("Run it from that directory:</p>\n");
         CampaignHtml.command("Run", "faultline run shrunk.yaml", html);
-        html.raw("<details><summary>The same as a JUnit test</summary>");
+        html.raw("<details><summary>As a JUnit test</summary>");
         CampaignHtml.text("Test", report.test(), html);
         html.raw("</details></div>\n");
     }
@@ -90,14 +90,14 @@ public record ShrinkPage(ShrinkReport report) {
                         "0");
         var settings = compared(settings(before), settings(after), NOTHING);
         if (struck.isEmpty() && scripted.isEmpty() && settings.isEmpty()) {
-            html.raw("<div class=\"card\"><p>Nothing could be left out.</p></div>\n");
+            html.raw("<div class=\"card\"><p>Nothing could be removed.</p></div>\n");
         }
         table("Faults", struck, html);
         table("Scripted actions", scripted, html);
-        table("Settings, with their defaults where they are not needed", settings, html);
-        html.raw("<div class=\"card\"><details><summary>The scenario before, with every default ");
+        table("Settings (those not needed show their defaults)", settings, html);
+        html.raw("<div class=\"card\"><details><summary>Original scenario, with every default ");
         html.raw("spelled out</summary>");
-        CampaignHtml.text("Scenario before", ScenarioWriter.write(before), html);
+        CampaignHtml.text("Original scenario", ScenarioWriter.write(before), html);
         html.raw("</details></div>\n");
     }
 
@@ -114,7 +114,7 @@ public record ShrinkPage(ShrinkReport report) {
         html.raw("<tbody>\n");
         for (var row : rows) {
             html.raw("<tr>");
-            html.element("td", row.what());
+            html.element("td", row.label());
             html.number("Before", row.before());
             html.number("Needed", row.after());
             html.raw("</tr>\n");

@@ -25,7 +25,13 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
     private static final List<String> LINE = List.of("faults", "partitions", VIRTUAL_TIME);
 
     /// How much there was of something, and how much is needed.
-    record Row(String what, String before, String after) {}
+    record Row(String what, String before, String after) {
+
+        /// The name in text and HTML. JSON keeps `partitions`, like the scenario key.
+        String label() {
+            return what.equals("partitions") ? "shards" : what;
+        }
+    }
 
     /// The scenario for a file in the working directory.
     public String yaml() {
@@ -33,7 +39,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
     }
 
     private String yaml(Path folder) {
-        return "# %s\n# The smallest part of %s, seed %s with this failure.\n%s"
+        return "# %s\n# The smallest scenario with this failure, shrunk from %s, seed %s.\n%s"
                 .formatted(
                         shrunk.signature(),
                         shrunk.original().name(),
@@ -62,9 +68,11 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                                 row.after()
                                         + " of "
                                         + row.before()
-                                        + (row.what().equals(VIRTUAL_TIME) ? "" : " " + row.what()))
+                                        + (row.what().equals(VIRTUAL_TIME)
+                                                ? ""
+                                                : " " + row.label()))
                         .collect(Collectors.joining(", "))
-                + (shrunk.complete() ? "" : "; the time was over before all was tried");
+                + (shrunk.complete() ? "" : "; time budget exhausted, may not be minimal");
     }
 
     /// The name of the test's class.
@@ -106,9 +114,9 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                             \"""
                 SCENARIO            \""";
 
-                    /// Passes as long as the same goes wrong; expect Signature.CLEAN once it is mended.
+                    /// Passes while the failure reproduces; expect Signature.CLEAN after the fix.
                     @Test
-                    void theSameGoesWrong() {
+                    void reproducesTheFailure() {
                         var source = new Source("NAME", SCENARIO);
                         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
                         var run = Run.of(scenario, "NAME", "");
@@ -176,12 +184,16 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
         for (var row : rows()) {
             lines.add(
                     String.format(
-                            Locale.ROOT, "%-18s %10s %10s", row.what(), row.before(), row.after()));
+                            Locale.ROOT,
+                            "%-18s %10s %10s",
+                            row.label(),
+                            row.before(),
+                            row.after()));
         }
         lines.add("");
         lines.add(
                 Quantity.count(shrunk.runs(), "run")
-                        + (shrunk.complete() ? "" : "; the time was over before all was tried"));
+                        + (shrunk.complete() ? "" : "; time budget exhausted, may not be minimal"));
         return String.join("\n", lines) + "\n";
     }
 

@@ -173,7 +173,7 @@ public record BuildManifest(List<Entry> files) {
                     ? Optional.of(Fields.read(Files.readString(file)).as(BuildManifest.class))
                     : Optional.empty();
         } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw new DamagedResults(file, "it is not a list of files and their hashes");
+            throw new DamagedResults(file, "expected a list of files and their hashes");
         }
     }
 

@@ -86,7 +86,7 @@ public record CampaignFolder(Path path, Kind kind) {
                 i++;
             }
             return this == SEARCH
-                    ? "'%s' there, '%s' here".formatted(line(theirs, i), line(ours, i))
+                    ? "stored '%s', requested '%s'".formatted(line(theirs, i), line(ours, i))
                     : "see line %s of %s".formatted(i + 1, plan);
         }
 
@@ -157,13 +157,15 @@ public record CampaignFolder(Path path, Kind kind) {
     private void discard() throws IOException {
         if (Files.exists(path.resolve(Recorded.RESULT))) {
             throw new IllegalArgumentException(
-                    path + " has the results of a run; choose another folder with --out");
+                    path
+                            + " contains the results of a single run; choose another directory with"
+                            + " --out");
         }
         var runs = path.resolve(RUNS);
         if (Files.exists(runs) && Files.size(runs) > 0) {
             if (!isOver()) {
                 throw new IllegalArgumentException(
-                        "%s has the runs of a %s that did not come to its end; %s"
+                        "%s contains an unfinished %s; %s"
                                 .formatted(path, kind.noun(), whatToDo()));
             }
             Files.delete(results());
@@ -222,7 +224,7 @@ public record CampaignFolder(Path path, Kind kind) {
     /// @throws IllegalArgumentException if there is no campaign, or one with another plan
     public void check(String plan) throws IOException {
         if (!Files.exists(path.resolve(kind.plan)) || !Files.exists(path.resolve(RUNS))) {
-            throw new IllegalArgumentException("there is no " + kind.noun() + " in " + path);
+            throw new IllegalArgumentException("no " + kind.noun() + " found in " + path);
         }
         var there = FileText.outOf(path, MadeBy.without(plan()));
         var here = MadeBy.without(plan);
@@ -231,7 +233,7 @@ public record CampaignFolder(Path path, Kind kind) {
             var now = kind.inFull(here);
             if (!then.equals(now)) {
                 throw new IllegalArgumentException(
-                        "the %s in %s is another one: %s"
+                        "the %s in %s has different settings: %s"
                                 .formatted(kind.noun(), path, kind.difference(then, now)));
             }
         }
@@ -279,7 +281,10 @@ public record CampaignFolder(Path path, Kind kind) {
             var sign = other.plan.equals(kind.plan) ? other.results : other.plan;
             if (other != kind && Files.exists(path.resolve(sign))) {
                 throw new IllegalArgumentException(
-                        path + " has a " + other.noun() + "; choose another folder with --out");
+                        path
+                                + " already contains a "
+                                + other.noun()
+                                + "; choose another directory with --out");
             }
         }
         try {
@@ -289,12 +294,12 @@ public record CampaignFolder(Path path, Kind kind) {
                             .equals("interrupted");
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new IllegalArgumentException(
-                    results() + " is damaged, and may be all that is; " + whatToDo(), e);
+                    results() + " is corrupt, so the campaign may be unfinished; " + whatToDo(), e);
         }
     }
 
     private String whatToDo() {
-        return "go on with --resume %s, or choose another folder with --out"
+        return "continue with --resume %s, or choose another directory with --out"
                 .formatted(ShellWords.quoted(path.toString()));
     }
 }

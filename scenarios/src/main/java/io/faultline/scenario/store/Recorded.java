@@ -64,7 +64,8 @@ public record Recorded(
                     seed.orElseThrow(() ->
                             new IllegalArgumentException(
                                     folder
-                                            + " is a search; say which of its runs, as in --seed "
+                                            + " contains a search; select one of its runs, as in"
+                                            + " --seed "
                                             + known.ranges().stream()
                                                     .findFirst()
                                                     .map(range -> Long.toString(range.from()))
@@ -98,7 +99,7 @@ public record Recorded(
                     Seeds.of(List.of(recorded)),
                     MadeBy.read(fields.text("version")));
         } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw new DamagedResults(result, "it is no result of a run");
+            throw new DamagedResults(result, "not a valid run result");
         }
     }
 
@@ -109,10 +110,10 @@ public record Recorded(
         }
         var runs =
                 known.ranges().size() <= FEW
-                        ? (known.count() == 1 ? "the seed " : "the seeds ") + known
+                        ? (known.count() == 1 ? "seed " : "seeds ") + known
                         : Quantity.count(known.count(), "other seed");
         return Optional.of(
-                "seed %s was not run before, so there is nothing to compare it with; %s has %s"
+                "seed %s has no recorded run to compare with; %s contains %s"
                         .formatted(
                                 seed,
                                 scenario.resolveSibling(""),

@@ -171,7 +171,7 @@ public final class StoredRuns {
             Path path, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
         if (!Files.exists(path)) {
-            throw ScenarioException.missing(path.toString(), "there is no such file or folder");
+            throw ScenarioException.missing(path.toString(), "no such file or directory");
         }
         if (!Files.isDirectory(path)) {
             return ofFile(path, statistics, wanted);
@@ -186,7 +186,7 @@ public final class StoredRuns {
             return ofSweep(path, path.resolve(SWEEP), wanted);
         }
         throw ScenarioException.missing(
-                path.toString(), "this folder has results of neither a run, a search nor a sweep");
+                path.toString(), "the directory contains no results of a run, search or sweep");
     }
 
     /// A file may have been taken out of its folder, and may have another name.
@@ -209,7 +209,7 @@ public final class StoredRuns {
         if (fields.values().containsKey("groups")) {
             throw ScenarioException.missing(
                     file.toString(),
-                    "has a summary, but no single runs; " + CampaignFolder.RUNS + " has them");
+                    "contains only a summary; the individual runs are in " + CampaignFolder.RUNS);
         }
         return ofResult(file, file, wanted);
     }
@@ -219,7 +219,7 @@ public final class StoredRuns {
             var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             return Fields.read(text);
         } catch (IllegalArgumentException e) {
-            throw new DamagedResults(file, "it is no JSON object");
+            throw new DamagedResults(file, "not a JSON object");
         }
     }
 
@@ -265,7 +265,7 @@ public final class StoredRuns {
             runs.cells.add(new Cell(0, new LinkedHashMap<>(), text, List.of(row)));
             return runs;
         } catch (IllegalArgumentException | ClassCastException e) {
-            throw new DamagedResults(file, "it is no result of a run");
+            throw new DamagedResults(file, "not a valid run result");
         }
     }
 
@@ -296,7 +296,8 @@ public final class StoredRuns {
             return runs;
         }
         if (rows.keySet().stream().anyMatch(cell -> cell > 0)) {
-            throw new DamagedResults(log, "these are runs of a sweep, and its plan is missing");
+            throw new DamagedResults(
+                    log, "it contains the runs of a sweep, but the sweep's plan is missing");
         }
         var scenario = log.resolveSibling(CampaignFolder.Kind.SEARCH.plan());
         var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
@@ -322,7 +323,7 @@ public final class StoredRuns {
                 cells.add(new Cell(number, values(cell), text, List.copyOf(found)));
             }
         } catch (IllegalArgumentException | ClassCastException e) {
-            throw new DamagedResults(plan, "it is no plan of a sweep");
+            throw new DamagedResults(plan, "not a valid sweep plan");
         }
     }
 
@@ -349,7 +350,8 @@ public final class StoredRuns {
                             .putIfAbsent(record.seed(), row(record, statistics));
                 } catch (IllegalArgumentException e) {
                     if (next != null || number == 1) {
-                        throw new DamagedResults(log, "line " + number + " is no run");
+                        throw new DamagedResults(
+                                log, "line " + number + " is not a valid run record");
                     }
                 }
                 line = next;
@@ -387,7 +389,7 @@ public final class StoredRuns {
             }
             return runs;
         } catch (IllegalArgumentException | ClassCastException e) {
-            throw new DamagedResults(file, "it is no result of a sweep");
+            throw new DamagedResults(file, "not a valid sweep result");
         }
     }
 

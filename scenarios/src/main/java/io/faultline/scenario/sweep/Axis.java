@@ -48,7 +48,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
             var to = NUMBER.matcher(high.strip());
             if (!from.matches() || !to.matches()) {
                 throw new IllegalArgumentException(
-                        "a range lies between two numbers, but not '%s' and '%s'"
+                        "both ends of a range must be numbers; got '%s' and '%s'"
                                 .formatted(low, high));
             }
             var range =
@@ -56,7 +56,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
                             .orElseGet(() -> {
                                 if (!from.group(2).equals(to.group(2))) {
                                     throw new IllegalArgumentException(
-                                            ("the ends of a range have one unit, but not"
+                                            ("both ends of a range must have the same unit; got"
                                                             + " '%s' and '%s'")
                                                     .formatted(low, high));
                                 }
@@ -70,7 +70,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
                             });
             if (range.low().compareTo(range.high()) >= 0) {
                 throw new IllegalArgumentException(
-                        "a range goes from less to more, but not from %s to %s"
+                        "a range must be ascending; got %s to %s"
                                 .formatted(low.strip(), high.strip()));
             }
             return range;
@@ -117,7 +117,9 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         int equals = text.indexOf('=');
         if (equals < 1) {
             throw new IllegalArgumentException(
-                    "write what to vary as path=lo..hi:n or path=a,b,c, and not '" + text + "'");
+                    "a varied setting must be written as path=lo..hi:n or path=a,b,c; got '"
+                            + text
+                            + "'");
         }
         var path = text.substring(0, equals).strip();
         var spec = text.substring(equals + 1);
@@ -127,7 +129,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         }
         int n = matcher.group(3).length() > MOST_DIGITS ? 0 : Integer.parseInt(matcher.group(3));
         if (n < 2) {
-            throw new IllegalArgumentException("a range has 2 to 999999 values, unlike " + spec);
+            throw new IllegalArgumentException("a range must have 2 to 999999 values; got " + spec);
         }
         var range = Range.of(matcher.group(1), matcher.group(2));
         var values =
@@ -148,7 +150,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         var axes = times(scenario, written, path);
         if (axes.isEmpty()) {
             throw new IllegalArgumentException(
-                    "there is no time in '%s' to vary around what it is".formatted(path));
+                    "'%s' contains no duration to vary around its current value".formatted(path));
         }
         return axes;
     }

@@ -77,7 +77,7 @@ final class Constraint {
         this.whole = either();
         space();
         if (at < text.length()) {
-            throw wrong(at, "this is not expected here");
+            throw wrong(at, "unexpected text");
         }
     }
 
@@ -97,7 +97,7 @@ final class Constraint {
         if (whole.of(settings) instanceof Value.Truth(boolean holds)) {
             return holds;
         }
-        throw wrong(0, "this is no condition; compare it with something");
+        throw wrong(0, "a constraint must be a condition, such as a comparison");
     }
 
     @Override
@@ -133,7 +133,7 @@ final class Constraint {
         if (value instanceof Value.Truth(boolean holds)) {
             return holds;
         }
-        throw wrong(place, "on both sides of this there is a condition");
+        throw wrong(place, "the operands of this operator must be conditions");
     }
 
     private Part comparison() {
@@ -161,7 +161,7 @@ final class Constraint {
             }
         }
         if (!(left instanceof Value.Amount one && right instanceof Value.Amount other)) {
-            throw wrong(place, "these cannot be compared: " + noun(left) + " and " + noun(right));
+            throw wrong(place, "cannot compare " + noun(left) + " with " + noun(right));
         }
         int order = order(one, other, place);
         return switch (sign) {
@@ -174,7 +174,7 @@ final class Constraint {
 
     private int order(Value.Amount one, Value.Amount other, int place) {
         if (!one.isComparableTo(other)) {
-            throw wrong(place, "these cannot be compared: " + noun(one) + " and " + noun(other));
+            throw wrong(place, "cannot compare " + noun(one) + " with " + noun(other));
         }
         return one.number().compareTo(other.number());
     }
@@ -198,7 +198,7 @@ final class Constraint {
             var one = amount(left.of(settings), place);
             var other = amount(right.of(settings), place);
             if (!one.isComparableTo(other)) {
-                throw wrong(place, "these cannot be added: " + noun(one) + " and " + noun(other));
+                throw wrong(place, "cannot add or subtract " + noun(one) + " and " + noun(other));
             }
             return new Value.Amount(
                     operator.apply(one.number(), other.number()), one.time(), one.size());
@@ -228,7 +228,7 @@ final class Constraint {
                         one.size() + other.size());
             }
             if (other.number().signum() == 0) {
-                throw wrong(place, "this divides by 0");
+                throw wrong(place, "division by zero");
             }
             return new Value.Amount(
                     one.number().divide(other.number(), DIGITS),
@@ -241,7 +241,7 @@ final class Constraint {
         if (value instanceof Value.Amount amount) {
             return amount;
         }
-        throw wrong(place, "on both sides of this there is an amount, but not " + noun(value));
+        throw wrong(place, "the operands of this operator must be quantities; got " + noun(value));
     }
 
     private Part single() {
@@ -262,7 +262,7 @@ final class Constraint {
         if (open >= 0) {
             var inner = either();
             if (taken(")") < 0) {
-                throw wrong(open, "this parenthesis is not closed");
+                throw wrong(open, "unclosed parenthesis");
             }
             return inner;
         }
@@ -285,7 +285,10 @@ final class Constraint {
                     value(
                             settings.apply(name.get())
                                     .orElseThrow(() ->
-                                            wrong(place, "this has no value in one of the cells")));
+                                            wrong(
+                                                    place,
+                                                    "this setting has no value in one of the"
+                                                            + " cells")));
         }
         var constant = constant();
         if (constant.isPresent()) {
@@ -298,7 +301,7 @@ final class Constraint {
                     "unknown setting '%s'%s"
                             .formatted(unknown.group(), Names.hint(unknown.group(), names)));
         }
-        throw wrong(place, "a setting, a number or a parenthesis is expected here");
+        throw wrong(place, "expected a setting, a number or a parenthesis");
     }
 
     private boolean isNext(String name) {
@@ -367,11 +370,11 @@ final class Constraint {
             case Value.Truth _ -> "a condition";
             case Value.Word(var word) -> "the word '" + word + "'";
             case Value.Amount(_, int time, int size) when time == 0 && size == 0 -> "a number";
-            case Value.Amount(_, int time, int size) when time == 1 && size == 0 -> "a time";
+            case Value.Amount(_, int time, int size) when time == 1 && size == 0 -> "a duration";
             case Value.Amount(_, int time, int size) when time == -1 && size == 0 -> "a rate";
             case Value.Amount(_, int time, int size) when time == 0 && size == 1 -> "a size";
             case Value.Amount(_, int time, int size) when time == -1 && size == 1 -> "a bandwidth";
-            case Value.Amount _ -> "an amount of another kind";
+            case Value.Amount _ -> "a quantity in another unit";
         };
     }
 

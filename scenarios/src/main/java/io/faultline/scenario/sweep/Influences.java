@@ -20,7 +20,7 @@ import java.util.SequencedSet;
 /// @param numbers the influence on each number, by its name
 public record Influences(SequencedMap<String, Influence> numbers) {
 
-    private static final String NOTHING = "nothing";
+    private static final String NOTHING = "none";
     private static final double LITTLE = 0.05;
     private static final int MOST_NUMBERS = 3;
     private static final int MOST_PAIRS = 8;
@@ -44,7 +44,7 @@ public record Influences(SequencedMap<String, Influence> numbers) {
     /// As text: a line for each setting, with the numbers that it is behind.
     public List<String> lines() {
         var rows = new ArrayList<List<String>>();
-        rows.add(List.of("setting", "is behind"));
+        rows.add(List.of("setting", "variance explained"));
         for (var setting : settings()) {
             var parts =
                     behind(setting).stream()
@@ -96,7 +96,7 @@ public record Influences(SequencedMap<String, Influence> numbers) {
                         .together()
                         .forEach(pair ->
                                 sentences.add(
-                                        "%s and %s act together on %s: %s"
+                                        "interaction of %s and %s on %s: %s"
                                                 .formatted(
                                                         pair.one(),
                                                         pair.other(),
@@ -107,9 +107,11 @@ public record Influences(SequencedMap<String, Influence> numbers) {
 
     /// As part of a page.
     public void write(Html html) {
-        html.raw("<p class=\"look\">The part of all variation between cells that is due to each");
-        html.raw(" setting, alone or together with others. All cells have the same seeds: a");
-        html.raw(" setting that does nothing changes nothing at all.</p>\n");
+        html.raw("<p class=\"look\">The fraction of the variance between cells explained by each");
+        html.raw(
+                " setting, alone or in interaction with others. All cells use the same seeds, so"
+                        + " a");
+        html.raw(" setting that has no effect explains none of it.</p>\n");
         html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
         html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
         var shown = numbers.entrySet().stream().limit(MOST_COLUMNS).toList();

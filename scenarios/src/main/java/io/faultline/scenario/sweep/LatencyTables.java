@@ -37,7 +37,7 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
         if (latencies.isEmpty()) {
             return;
         }
-        CampaignHtml.section("Latencies of all runs together", html);
+        CampaignHtml.section("Latencies pooled across runs", html);
         html.raw("<div class=\"tables\">\n");
         latencies.forEach(metric -> table(metric, html));
         html.raw("</div>\n");
@@ -62,8 +62,8 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
         if (cells.size() > MOST_ROWS) {
             html.element(
                     "p",
-                    "… and %s, which cells.csv has."
-                            .formatted(Quantity.count(cells.size() - MOST_ROWS, "further cell")));
+                    "… and %s; see cells.csv."
+                            .formatted(Quantity.count(cells.size() - MOST_ROWS, "more cell")));
         }
         html.raw("</div>\n");
     }

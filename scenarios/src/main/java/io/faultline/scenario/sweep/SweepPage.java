@@ -80,7 +80,7 @@ public record SweepPage(
                                                             interval.high())))
                             .toList();
             return shares.stream().flatMap(Optional::stream).map(Point::mean).distinct().count() > 1
-                    ? Optional.of(new Shown("violated share", List.of(), Scale.SHARE, shares))
+                    ? Optional.of(new Shown("violation rate", List.of(), Scale.SHARE, shares))
                     : Optional.empty();
         }
 
@@ -103,7 +103,7 @@ public record SweepPage(
         var facts = new LinkedHashMap<String, String>();
         facts.put("Runs", report.headline(howFar.isPresent()));
         facts.put("Varied", String.join(", ", paths()));
-        report.leftOut().ifPresent(text -> facts.put("Left out", text));
+        report.leftOut().ifPresent(text -> facts.put("Excluded", text));
         facts.put("Version", report.version());
         CampaignHtml.facts(facts, html);
         var shown = new ArrayList<Shown>();
@@ -125,8 +125,10 @@ public record SweepPage(
                                 .toList())
                 .write(html);
         commands(html);
-        html.raw("<p class=\"note\">Beside this page: <code>cells.csv</code> has every number of ");
-        html.raw("every cell, <code>runs.csv</code> of every run, <code>sweep.json</code> both.");
+        html.raw(
+                "<p class=\"note\">In this directory, <code>cells.csv</code> contains the metrics"
+                        + " per ");
+        html.raw("cell, <code>runs.csv</code> those per run, and <code>sweep.json</code> both.");
         html.raw("</p>\n");
     }
 
@@ -151,8 +153,8 @@ public record SweepPage(
                         plan.name(),
                         (hasProved
                                         ? ""
-                                        : "No run was conclusive: whether anything holds is not"
-                                                + " known. ")
+                                        : "No run was conclusive, so it is unknown whether the"
+                                                + " expectations hold. ")
                                 + meaning())
                 .write(counts, html);
     }
@@ -162,13 +164,13 @@ public record SweepPage(
         if (all < 2) {
             return all == 0
                     ? "Nothing was run."
-                    : "One cell alone has nothing to be compared with.";
+                    : "There is only one cell, so there is nothing to compare.";
         }
         if (contrasts.isEmpty()) {
-            return "No metric differs between the %s by more than chance."
+            return "No metric differs significantly between the %s."
                     .formatted(Quantity.count(all, "cell"));
         }
-        return "%s between %s, most of all %s."
+        return "%s between %s; largest differences: %s."
                 .formatted(
                         contrasts.size() == 1
                                 ? "1 metric differs"
@@ -218,7 +220,7 @@ public record SweepPage(
         if (shown.size() > most) {
             html.write(
                     "<p class=\"note\">%s</p>",
-                    "Not drawn, since they would not fit: %s."
+                    "Not plotted for lack of space: %s."
                             .formatted(
                                     shown.stream()
                                             .skip(most)
@@ -230,11 +232,11 @@ public record SweepPage(
 
     private String explanation() {
         return plan.seeds().count() <= 1
-                ? "The largest differences come first. Each cell has one run, so a difference may"
-                        + " be chance; --repeat 10 tells."
-                : "The largest differences come first. Each number is the mean of the runs of a"
-                      + " cell, with its interval at 95 % confidence. Metrics that differ by chance"
-                      + " only are left out.";
+                ? "The largest differences come first. Each cell has only one run, so a difference"
+                        + " may be noise; use --repeat 10 to find out."
+                : "The largest differences come first. Each value is the mean over the runs of a"
+                        + " cell, with its 95 % confidence interval. Metrics without a significant"
+                        + " difference are omitted.";
     }
 
     /// The values of a setting, in the order in which they came first.
@@ -263,7 +265,7 @@ public record SweepPage(
         html.raw("</figcaption>");
         var title = shown.name() + " by " + paths().getFirst();
         html.raw(new Response(title, shown.scale(), points).svg());
-        html.raw("<details><summary>Numbers</summary><table class=\"numbers\"><tbody>\n");
+        html.raw("<details><summary>Values</summary><table class=\"numbers\"><tbody>\n");
         for (var point : points) {
             html.raw("<tr>");
             html.element("td", point.label());
@@ -277,7 +279,7 @@ public record SweepPage(
     private static void title(Shown shown, Html html) {
         html.element("h3", shown.name());
         if (!shown.alike().isEmpty()) {
-            html.raw("<p class=\"note\">The same as ");
+            html.raw("<p class=\"note\">Identical to ");
             html.text(String.join(", ", shown.alike()));
             html.raw("</p>");
         }
@@ -332,7 +334,7 @@ public record SweepPage(
     }
 
     private void table(List<Shown> shown, Html html) {
-        CampaignHtml.section("The cells", html);
+        CampaignHtml.section("Cells", html);
         var columns = shown.subList(0, Math.min(MOST_COLUMNS, shown.size()));
         html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
         html.raw("<table class=\"matrix\"><thead><tr>");
@@ -371,8 +373,8 @@ public record SweepPage(
             html.element(
                     "p",
                     "… and "
-                            + Quantity.count(cells.all().size() - MOST_ROWS, "further cell")
-                            + ", which cells.csv has.");
+                            + Quantity.count(cells.all().size() - MOST_ROWS, "more cell")
+                            + "; see cells.csv.");
         }
         html.raw("</div>\n");
     }
@@ -383,8 +385,8 @@ public record SweepPage(
 
     private void commands(Html html) {
         var runnable = cells.runnable();
-        CampaignHtml.section("Repeat a run", html);
-        html.raw("<div class=\"card\"><p>Make one run of a cell by itself, with any of its seeds:");
+        CampaignHtml.section("Reproduce a run", html);
+        html.raw("<div class=\"card\"><p>Run a single cell with any of its seeds:");
         html.raw("</p>\n");
         var first = plan.seeds().part(1, 1).iterator().next();
         for (var found : runnable.subList(0, Math.min(MOST_COMMANDS, runnable.size()))) {
@@ -394,8 +396,8 @@ public record SweepPage(
             html.element(
                     "p",
                     "… and "
-                            + Quantity.count(runnable.size() - MOST_COMMANDS, "further cell")
-                            + ", whose commands sweep.json has.");
+                            + Quantity.count(runnable.size() - MOST_COMMANDS, "more cell")
+                            + "; see sweep.json for the commands.");
         }
         html.raw("</div>\n");
     }

@@ -219,10 +219,10 @@ public final class SweepReport {
             lines.add(Quantity.count(cells.all().size(), "cell") + ": see cells.csv");
         }
         if (contrasts.isEmpty() && cells.compared() > 1) {
-            lines.add("no metric differs between the cells by more than chance");
+            lines.add("no metric differs significantly between the cells");
         } else if (contrasts.size() > shown.size()) {
             lines.add(
-                    Quantity.count(contrasts.size() - shown.size(), "further metric")
+                    Quantity.count(contrasts.size() - shown.size(), "more metric")
                             + (contrasts.size() - shown.size() == 1 ? " differs" : " differ")
                             + " between the cells: see "
                             + SweepPage.NAME);
@@ -259,8 +259,8 @@ public final class SweepReport {
         return plan.name()
                 + ", "
                 + (plan.seeds().parts() > 1
-                        ? Quantity.count(plan.size(), "run") + " with the seeds "
-                        : seeds() + " in every cell: ")
+                        ? Quantity.count(plan.size(), "run") + " with seeds "
+                        : seeds() + " per cell: ")
                 + plan.seeds()
                 + (isComplete()
                         ? ""
@@ -285,8 +285,8 @@ public final class SweepReport {
                                 + " of "
                                 + Quantity.count(plan.leftOut() + cells.all().size(), "cell")
                                 + (plan.leftOut() == 1
-                                        ? " does not meet the constraints and is left out"
-                                        : " do not meet the constraints and are left out"));
+                                        ? " does not meet the constraints and is excluded"
+                                        : " do not meet the constraints and are excluded"));
     }
 
     /// `sweep.html`.

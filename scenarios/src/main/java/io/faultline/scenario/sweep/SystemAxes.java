@@ -86,7 +86,7 @@ public final class SystemAxes {
             var restated = system.flatMap(it -> restated(axis, it));
             restated.ifPresent(it ->
                     remarks.accept(
-                            "preset '%s' derives %s from %s, which is varied instead"
+                            "preset '%s' derives %s from %s, so the latter is varied instead"
                                     .formatted(system.get().preset(), axis.path(), it.path())));
             var next = restated.orElse(axis);
             byPath.merge(next.path(), next, SystemAxes::union);

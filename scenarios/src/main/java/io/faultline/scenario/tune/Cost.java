@@ -40,12 +40,12 @@ public record Cost(Figure figure, boolean most) {
         }
         if (part.metric().isLatency() && statistic.isEmpty()) {
             throw new IllegalArgumentException(
-                    "'%s' has samples; say which statistic of them, as in '%s mean'"
+                    "'%s' is a distribution, so you must name a statistic, as in '%s mean'"
                             .formatted(name, name));
         }
         if (!part.metric().isLatency() && statistic.isPresent()) {
             throw new IllegalArgumentException(
-                    "'%s' is one number and has no statistics; write '%s'"
+                    "'%s' is a single value and takes no statistic; write '%s'"
                             .formatted(figure.metric(), figure.metric()));
         }
         return new Cost(
@@ -68,6 +68,6 @@ public record Cost(Figure figure, boolean most) {
 
     @Override
     public String toString() {
-        return (most ? "more " : "less ") + figure;
+        return (most ? "maximise " : "minimise ") + figure;
     }
 }

@@ -29,7 +29,7 @@ public record Goal(Threshold threshold) {
         var parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "cannot read the goal '%s'; write a metric and its threshold, as in 'detection.latency p99<400ms'"
+                    "a goal must be a metric and a threshold, as in 'detection.latency p99<400ms'; got '%s'"
                             .formatted(text));
         }
         return new Goal(Threshold.parse(Part.parse(parts.group(1)), parts.group(2).strip()));

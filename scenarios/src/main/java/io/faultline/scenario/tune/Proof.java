@@ -77,7 +77,7 @@ record Proof(
                 ? Stream.empty()
                 : best.value(figure).stream()
                         .mapToObj(value ->
-                                "%s is %s, and today's settings have none"
+                                "%s of %s (no value with the current settings)"
                                         .formatted(figure, figure.written(value)));
     }
 

@@ -100,7 +100,7 @@ public final class Tuning implements Planner {
         var metrics = plan.figures().stream().map(Figure::metric).distinct().toList();
         var trial = new Trial(cell, metrics, runs);
         if (cell.isSkipped()) {
-            trial.giveUp("it cannot be run: " + cell.skipped());
+            trial.giveUp("it cannot run: " + cell.skipped());
         }
         return trial;
     }

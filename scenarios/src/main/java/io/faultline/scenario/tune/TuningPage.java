@@ -45,7 +45,7 @@ record TuningPage(
         banner(html);
         var facts = new LinkedHashMap<String, String>();
         facts.put("Goal", plan().goals().isEmpty() ? "none" : names(plan().goals()));
-        facts.put("Then", names(plan().costs()));
+        facts.put("Costs", names(plan().costs()));
         facts.put("Seeds", report.seeds());
         facts.put("Version", report.version());
         CampaignHtml.facts(facts, html);
@@ -67,8 +67,8 @@ record TuningPage(
         var verdict = report.verdict();
         var counts = new LinkedHashMap<String, Long>();
         counts.put("tried", report.tried());
-        counts.put("given up early", report.givenUp());
-        counts.put("reach the goal", (long) choice().reached().size());
+        counts.put("pruned early", report.givenUp());
+        counts.put("meet the goal", (long) choice().reached().size());
         if (howFar.isPresent()) {
             Banner.unfinished("tune", plan().cells().name(), howFar.get()).write(counts, html);
             return;
@@ -92,7 +92,7 @@ record TuningPage(
     }
 
     private void settings(Html html) {
-        CampaignHtml.section("The best settings and today's", html);
+        CampaignHtml.section("Best and current settings", html);
         var rows = new ArrayList<Trial>();
         rows.add(tuning.today());
         choice().chosen().filter(best -> best != tuning.today()).ifPresent(rows::add);
@@ -138,11 +138,11 @@ record TuningPage(
     }
 
     private void proof(Proof proof, Html html) {
-        CampaignHtml.section("Is it chance?", html);
+        CampaignHtml.section("Significance", html);
         html.write(
                 "<p class=\"look\">%s</p>",
-                "Both were run with %s that had no say in the choice. Each pair of runs has one seed."
-                        .formatted(Quantity.count(plan().confirming().count(), "further seed")));
+                "The best and the current settings were both run with %s, not used to choose them. Runs are paired by seed."
+                        .formatted(Quantity.count(plan().confirming().count(), "fresh seed")));
         html.raw("\n<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
         html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
         TuningReport.COLUMNS.forEach(column -> head(column, html));
@@ -159,12 +159,12 @@ record TuningPage(
     }
 
     private void tradeoffs(Html html) {
-        CampaignHtml.section("What less of one costs of another", html);
+        CampaignHtml.section("Trade-offs", html);
         html.write(
                 "<p class=\"look\">%s</p>",
-                "On the line are the settings that no others beat: less of one thing costs more of"
-                    + " another there. Their numbers are those of the table below. The best are its"
-                    + " knee among those that reach the goal.");
+                "The line is the Pareto front: along it, improving one metric worsens another. The"
+                        + " table below lists these settings. The best settings are the knee of the"
+                        + " front among those that meet the goal.");
         html.raw("\n");
         var figures = plan().figures();
         for (int i = 1; i < figures.size(); i++) {
@@ -174,8 +174,7 @@ record TuningPage(
         html.raw("<div class=\"card\">");
         table(front.subList(0, Math.min(MOST_ROWS, front.size())), html);
         if (front.size() > MOST_ROWS) {
-            html.element(
-                    "p", "… and " + (front.size() - MOST_ROWS) + " more, which tune.json has.");
+            html.element("p", "… and " + (front.size() - MOST_ROWS) + " more; see tune.json.");
         }
         html.raw("</div>\n");
     }
@@ -200,7 +199,8 @@ record TuningPage(
         }
         html.raw("<figure class=\"card\"><figcaption>");
         html.element("h3", up.name() + " against " + across.name());
-        html.element("p", "Up: " + up.name() + ". Across: " + across.name() + ".");
+        html.element(
+                "p", "Vertical axis: " + up.name() + ". Horizontal axis: " + across.name() + ".");
         html.raw("<ul class=\"legend\">");
         for (var entry : drawn.legend()) {
             html.raw("<li>" + entry.sign());
@@ -229,7 +229,7 @@ record TuningPage(
     /// What settings are called in figures and tables: those that no others beat have numbers.
     private String name(Trial trial) {
         return switch (role(trial)) {
-            case TODAY -> "today";
+            case TODAY -> "current";
             case BEST -> "best";
             case FRONT -> Integer.toString(choice().front().indexOf(trial) + 1);
             case TRIED -> "";
@@ -237,14 +237,14 @@ record TuningPage(
     }
 
     private void next(Html html) {
-        CampaignHtml.section("What next", html);
+        CampaignHtml.section("Next steps", html);
         html.raw("<div class=\"card\">");
         choice().chosen()
                 .ifPresent(best -> {
-                    html.element("p", "tuned.yaml beside this page has the best settings.");
+                    html.element("p", "The best settings are in tuned.yaml, next to this report.");
                     CampaignHtml.command("Run", best.cell().replay(), html);
                 });
-        CampaignHtml.command("Today", tuning.today().cell().replay(), html);
+        CampaignHtml.command("Current", tuning.today().cell().replay(), html);
         html.raw("</div>\n");
     }
 }

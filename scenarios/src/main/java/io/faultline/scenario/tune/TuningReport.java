@@ -30,7 +30,7 @@ public final class TuningReport {
     /// Goes up when a reader of the file could break.
     public static final int SCHEMA_VERSION = 1;
 
-    static final List<String> COLUMNS = List.of("today", "best", "change", "95 % interval", "");
+    static final List<String> COLUMNS = List.of("current", "best", "change", "95 % interval", "");
 
     private static final int MOST_SHOWN = 10;
 
@@ -119,7 +119,7 @@ public final class TuningReport {
 
     private String goals() {
         return plan.goals().isEmpty()
-                ? "the least "
+                ? "minimal "
                         + plan.costs().stream()
                                 .map(cost -> cost.figure().name())
                                 .collect(Collectors.joining(", "))
@@ -139,21 +139,21 @@ public final class TuningReport {
     String sentence() {
         return switch (verdict()) {
             case BETTER ->
-                    "%s is better than today's settings, not by chance: %s"
+                    "%s is significantly better than the current settings: %s"
                             .formatted(best(), proof.flatMap(Proof::gain).orElseThrow());
             case MIXED ->
-                    "%s has %s, but %s"
+                    "%s is a trade-off: %s, but %s"
                             .formatted(
                                     best(),
                                     proof.flatMap(Proof::gain).orElseThrow(),
                                     proof.flatMap(Proof::price).orElseThrow());
             case TODAY ->
-                    "no other settings that %s are better than today's".formatted(considered());
+                    "no settings that %s are better than the current ones".formatted(considered());
             case UNSURE -> doubt(proof.orElseThrow());
             case UNREACHED ->
-                    "no settings that %s reach %s".formatted(considered(), goals())
+                    "no settings that %s meet %s".formatted(considered(), goals())
                             + closest().orElse("");
-            case INTERRUPTED -> "not all runs were made";
+            case INTERRUPTED -> "not all runs were completed";
         };
     }
 
@@ -189,7 +189,7 @@ public final class TuningReport {
         var kept =
                 choice.chosen().stream()
                         .flatMap(best -> tuning.gate().contradictions(best.cell()).stream())
-                        .map(found -> "still to fix (lint has the remedy): " + words(found))
+                        .map(found -> "still to fix (run lint for the remedy): " + words(found))
                         .distinct();
         return Stream.concat(passedOver, kept);
     }
@@ -208,32 +208,34 @@ public final class TuningReport {
         long further = plan.confirming().count();
         if (proof.missed().isPresent()) {
             var goal = proof.missed().get();
-            return "%s reaches %s with the first %s, but has %s with %s; --repeat %s chooses by more"
+            return "%s meets %s on the first %s, but measures %s on %s; use --repeat %s to choose with more seeds"
                     .formatted(
                             best(),
                             goal,
                             Quantity.count(first, "seed"),
                             written(goal.figure(), proof.best().value(goal.figure())),
-                            Quantity.count(further, "further one"),
+                            Quantity.count(further, "fresh seed"),
                             first + further);
         }
         if (proof.differences().stream().allMatch(Contrast::isNone)) {
-            return "%s looks best with the first %s, but with %s it does as today's settings do"
+            return "%s looks best on the first %s, but is identical to the current settings on %s"
                     .formatted(
                             best(),
                             Quantity.count(first, "seed"),
-                            Quantity.count(further, "further one"));
+                            Quantity.count(further, "fresh seed"));
         }
         return proof.price()
                 .map(price ->
-                        "%s looks best with the first %s, but has %s with %s"
+                        "%s looks best on the first %s, but regresses (%s) on %s"
                                 .formatted(
                                         best(),
                                         Quantity.count(first, "seed"),
                                         price,
-                                        Quantity.count(further, "further one")))
+                                        Quantity.count(further, "fresh seed")))
                 .orElseGet(() ->
-                        best() + " looks best, but that may be chance; --confirm takes more seeds");
+                        best()
+                                + " looks best, but the difference is not significant; raise"
+                                + " --confirm to use more seeds");
     }
 
     /// The settings that come closest to a goal that none reach, and what is worse with them.
@@ -265,7 +267,7 @@ public final class TuningReport {
                         cost.of(trial).getAsDouble() > cost.of(tuning.today()).getAsDouble())
                 .findFirst()
                 .map(cost ->
-                        ", but has %s %s, and today's have %s"
+                        ", but its %s is %s, against %s with the current settings"
                                 .formatted(
                                         cost.figure(),
                                         written(cost.figure(), trial.value(cost.figure())),
@@ -277,7 +279,7 @@ public final class TuningReport {
 
     /// What was run.
     String seeds() {
-        return "%s, and %s to compare the best settings with today's"
+        return "%s, and %s to compare the best settings with the current ones"
                 .formatted(plan.cells().seeds(), plan.confirming());
     }
 
@@ -299,13 +301,13 @@ public final class TuningReport {
         lines.add(word() + "  " + plan.cells().name() + ": " + sentence());
         lines.add("");
         lines.add(
-                "%s tried, %s given up early%s"
+                "%s tried, %s pruned early%s"
                         .formatted(
                                 Quantity.count(tried(), "cell"),
                                 Quantity.count(givenUp()),
                                 plan.goals().isEmpty()
                                         ? ""
-                                        : ", %s reach %s"
+                                        : ", %s met %s"
                                                 .formatted(
                                                         Quantity.count(choice.reached().size()),
                                                         goals())));
@@ -322,7 +324,7 @@ public final class TuningReport {
             var rows = new ArrayList<List<String>>();
             var head =
                     new ArrayList<>(
-                            List.of(Quantity.count(plan.confirming().count(), "further seed")));
+                            List.of(Quantity.count(plan.confirming().count(), "fresh seed")));
             head.addAll(COLUMNS);
             rows.add(head);
             for (var difference : it.differences()) {
@@ -356,7 +358,7 @@ public final class TuningReport {
         head.addAll(tuning.today().cell().values().sequencedKeySet());
         judged().forEach(figure -> head.add(figure.name()));
         rows.add(head);
-        rows.add(row("today", tuning.today()));
+        rows.add(row("current", tuning.today()));
         choice.chosen()
                 .filter(best -> best != tuning.today())
                 .ifPresent(best -> rows.add(row("best", best)));
@@ -395,10 +397,10 @@ public final class TuningReport {
         var row = new ArrayList<>(difference.written());
         row.add(
                 difference.isNone()
-                        ? "the same"
+                        ? "unchanged"
                         : it.shown().contains(difference.figure())
-                                ? "not by chance"
-                                : "may be chance");
+                                ? "significant"
+                                : "not significant");
         return row;
     }
 

@@ -35,8 +35,8 @@ const cluster = (function () {
   const title = frame.querySelector("h4");
   title.setAttribute("role", "status");
   title.after(make("div", { class: "tools" }, play,
-    button("◀ Change", "To the change before", () => stepBy(-1)), button("Change ▶", "To the next change", () => stepBy(1)),
-    ...(telling < 0 ? [] : [button("Worst", "To when most is wrong", () => { stop(); go(telling); })]), slider));
+    button("◀ Change", "Go to the previous change", () => stepBy(-1)), button("Change ▶", "Go to the next change", () => stepBy(1)),
+    ...(telling < 0 ? [] : [button("Worst", "Go to the worst moment", () => { stop(); go(telling); })]), slider));
 
   let now = 0, playing = 0;
 

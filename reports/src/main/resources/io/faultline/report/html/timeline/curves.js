@@ -56,8 +56,8 @@ if (data.rates) {
   const whole = i => length(i) > size / SECOND / 2;
   const rate = counts => counts.map((number, i) => whole(i) ? number / length(i) : null);
   const latency = values => values.map(micros => micros < 0 ? null : Math.max(1, micros) / 1e6);
-  plot("Operations a second", [["done", "completed", "--curve-4"], ["lost", "refused or lost", "--curve-2", [6, 4]]], [at, rate(done), rate(failed)], value => count(+value.toPrecision(6)), LINEAR);
-  plot("Latency, on a logarithmic scale", [["median", "p50", "--curve-3"], ["tail", "p99", "--curve-5", [6, 4]]], [at, latency(median), latency(tail)], value => span(value * SECOND), LOGARITHMIC);
+  plot("Operations per second", [["done", "completed", "--curve-4"], ["lost", "rejected or lost", "--curve-2", [6, 4]]], [at, rate(done), rate(failed)], value => count(+value.toPrecision(6)), LINEAR);
+  plot("Latency (logarithmic scale)", [["median", "p50", "--curve-3"], ["tail", "p99", "--curve-5", [6, 4]]], [at, latency(median), latency(tail)], value => span(value * SECOND), LOGARITHMIC);
 }
 
 function toggleCurves() {

@@ -15,21 +15,21 @@ const LEAST = 1000; // nanoseconds that a view has at least
 
 // What the inks of partitions mean, and on which part of a row they are.
 const MEANING = {
-  suspected: ["belief", "S", "suspected"], failed: ["belief", "F", "taken to be failed"],
-  down: ["truth", "", "really crashed"], stopped: ["truth", "", "really stopped"],
-  paused: ["truth", "", "really paused"], "cut-off": ["truth", "", "really cut off"],
-  halted: ["truth", "", "up, but serves nobody"],
-  queued: ["recovery", "", "recovery queued for a quorum"], waiting: ["recovery", "", "recovery waits for a permit"],
-  pausing: ["recovery", "", "recovery waits for quiescence"], backoff: ["recovery", "", "recovery backs off"],
+  suspected: ["belief", "S", "suspected"], failed: ["belief", "F", "declared failed"],
+  down: ["truth", "", "actually crashed"], stopped: ["truth", "", "actually stopped"],
+  paused: ["truth", "", "actually paused"], "cut-off": ["truth", "", "actually cut off"],
+  halted: ["truth", "", "up but not serving"],
+  queued: ["recovery", "", "recovery: waiting for a quorum"], waiting: ["recovery", "", "recovery: waiting for a permit"],
+  pausing: ["recovery", "", "recovery: waiting for quiescence"], backoff: ["recovery", "", "recovery: backing off"],
   detecting: ["recovery", "D", "recovery: detecting"], redistributing: ["recovery", "R", "recovery: redistributing"],
   rebalancing: ["recovery", "B", "recovery: rebalancing"], validating: ["recovery", "V", "recovery: validating"],
-  bad: ["recovery", "✕", "an attempt to recover fails"], text: ["recovery", "▲", "left to an operator"]
+  bad: ["recovery", "✕", "recovery attempt failed"], text: ["recovery", "▲", "escalated to an operator"]
 };
 const ON = { failed: "letter-on-failed", found: "letter-on-found", gone: "letter-on-found", healthy: "text", phase: "text", fault: "text", guessed: "letter" };
 const KINDS = [
-  ["done", "completed"], ["lost", "refused or lost"], ["median", "latency p50"], ["tail", "latency p99"],
+  ["done", "completed"], ["lost", "rejected or lost"], ["median", "latency p50"], ["tail", "latency p99"],
   ["faults", "faults"], ["findings", "findings"], ["leadership", "leadership"],
-  ["belief", "belief"], ["recovery", "recoveries"], ["truth", "truth"]
+  ["belief", "controller view"], ["recovery", "recoveries"], ["truth", "ground truth"]
 ];
 
 // Elements.

@@ -108,16 +108,16 @@ function foldedChip(text) {
 
 live.append(
   make("p", { class: "look", id: "keys" + RUN },
-    "Drag over a stretch of time to zoom into it, or use two fingers; click a bar to see what happened and what caused it. ",
-    make("span", { class: "keys" }, "Keys: ← and → go from event to event, + and − zoom, Shift with ← and → moves, 0 shows the whole run."
-      + " Ctrl with the wheel zooms, too.")),
+    "Drag or pinch to zoom into a time range; click a bar to see what happened and what caused it. ",
+    make("span", { class: "keys" }, "Keys: ← and → step through events, + and − zoom, Shift with ← or → pans, 0 shows the whole run."
+      + " Ctrl-scroll also zooms.")),
   make("div", { class: "tools" },
     button("+", "Zoom in", () => zoom(0.5)), button("−", "Zoom out", () => zoom(2)),
     button("◀", "Earlier", () => move(-0.5)), button("▶", "Later", () => move(0.5)),
     button("Whole run", "Show the whole run", () => show(0, END)), range),
-  make("div", { class: "chips", role: "group", "aria-label": "What is shown" },
+  make("div", { class: "chips", role: "group", "aria-label": "Visible lanes" },
     ...KINDS.filter(([kind]) => present.has(kind)).map(([kind, text]) => chip(text, kind, hidden, () => { toggleCurves(); layout(); })),
-    ...(alike.size ? [foldedChip(counted(alike.size, "row") + " alike in all runs")] : [])),
+    ...(alike.size ? [foldedChip(counted(alike.size, "row") + " identical in all runs")] : [])),
   readout, stage, legend, moment);
 stage.append(curves, lanes, choice, line);
 live.hidden = false;

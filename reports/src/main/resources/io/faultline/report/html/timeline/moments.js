@@ -27,13 +27,13 @@ function select(n) {
   const list = make("ol", {});
   causes.forEach((at, i) => {
     if (causes.length <= 12 || i < 3 || i >= causes.length - 8) list.append(item(at));
-    else if (i === 3) list.append(make("li", {}, "… " + counted(causes.length - 11, "event") + " between them"));
+    else if (i === 3) list.append(make("li", {}, "… " + counted(causes.length - 11, "event") + " omitted"));
   });
   const parts = [make("h4", {}, time(events.at[n]) + ": " + events.text(n)), make("p", { class: "note" },
-    "Seen by " + events.who(n) + "; entry " + count(events.index[n]) + " of the trace.")];
-  if (causes.length > 1) parts.push(make("h5", {}, "What caused it"), list);
-  else parts.push(make("p", { class: "note" }, "No event on this page caused it."));
-  if (all) parts.push(make("h5", {}, "What it led to"), make("ul", {}, ...effects.map(item), ...(all > 8 ? [make("li", {}, "… and " + count(all - 8) + " more")] : [])));
+    "Observed by " + events.who(n) + "; entry " + count(events.index[n]) + " of the trace.")];
+  if (causes.length > 1) parts.push(make("h5", {}, "Causes"), list);
+  else parts.push(make("p", { class: "note" }, "None of the events in this report caused it."));
+  if (all) parts.push(make("h5", {}, "Effects"), make("ul", {}, ...effects.map(item), ...(all > 8 ? [make("li", {}, "… and " + count(all - 8) + " more")] : [])));
   moment.replaceChildren(...parts);
   reveal(events.at[n]);
 }
@@ -58,9 +58,9 @@ function selectFinding(number) {
   moment.replaceChildren(
     make("h4", {}, "#" + number + " " + finding.label + (finding.certain ? "" : ", suspected")),
     make("p", {}, "From " + time(finding.from) + " to " + time(finding.to) + ": " + said(finding.sentence) + "."),
-    ...(finding.facts.length ? [make("h5", {}, "What shows it"), facts] : []),
-    make("h5", {}, "What caused it"), make("ol", {}, ...(selected < 0 ? [] : chain(selected).slice(-12).map(item))),
-    make("p", {}, make("a", { href: document.getElementById("finding-" + number) ? "#finding-" + number : "#found" }, "More under Findings")));
+    ...(finding.facts.length ? [make("h5", {}, "Evidence"), facts] : []),
+    make("h5", {}, "Causes"), make("ol", {}, ...(selected < 0 ? [] : chain(selected).slice(-12).map(item))),
+    make("p", {}, make("a", { href: document.getElementById("finding-" + number) ? "#finding-" + number : "#found" }, "See Findings for details")));
   show(finding.from - length / 10, finding.to + length / 10);
   point(finding.from);
 }
@@ -77,7 +77,7 @@ function follow() {
     const around = [];
     selected = -1;
     for (let i = Math.max(0, last - 3); i < Math.min(events.size, last + 4); i++) around.push(item(i));
-    moment.replaceChildren(make("h4", {}, time(+number)), make("h5", {}, "Events around it"), make("ul", {}, ...around));
+    moment.replaceChildren(make("h4", {}, time(+number)), make("h5", {}, "Nearby events"), make("ul", {}, ...around));
   }
   if (!live.contains(document.activeElement) || document.activeElement === document.body) live.scrollIntoView({ block: "nearest" });
 }

@@ -49,7 +49,7 @@ function pointHere(nanos) {
 
 const covers = nanos => bar => bar.from <= nanos && nanos < bar.to;
 
-const IDLE = "up, but serving nobody";
+const IDLE = "up but not serving";
 
 // How the system is at a time, in a line.
 function state(nanos) {
@@ -64,20 +64,20 @@ function state(nanos) {
   for (const row of rows) {
     const worst = new Map();
     for (const bar of row.bars) {
-      if (bar.part !== "recovery" && covers(nanos)(bar)) worst.set(bar.part !== "truth" ? bar.ink : bar.ink === "halted" ? IDLE : "really down", Math.round((row.size || 1) * bar.share));
+      if (bar.part !== "recovery" && covers(nanos)(bar)) worst.set(bar.part !== "truth" ? bar.ink : bar.ink === "halted" ? IDLE : "actually down", Math.round((row.size || 1) * bar.share));
     }
     // A bar of the suspected in a group counts those that have failed, too.
     if (row.size && worst.has("failed") && worst.has("suspected")) worst.set("suspected", worst.get("suspected") - worst.get("failed"));
-    if (worst.has("really down") && worst.has(IDLE)) worst.set(IDLE, worst.get(IDLE) - worst.get("really down"));
+    if (worst.has("actually down") && worst.has(IDLE)) worst.set(IDLE, worst.get(IDLE) - worst.get("actually down"));
     worst.forEach((size, what) => numbers.set(what, (numbers.get(what) || 0) + size));
   }
-  for (const what of ["suspected", "failed", "really down", IDLE]) if (numbers.get(what)) parts.push(count(numbers.get(what)) + " " + what);
+  for (const what of ["suspected", "failed", "actually down", IDLE]) if (numbers.get(what)) parts.push(count(numbers.get(what)) + " " + what);
   const inForce = new Set(faults.filter(covers(nanos)).map(fault => fault.name));
-  if (inForce.size) parts.push("in force: " + [...inForce].join(", "));
+  if (inForce.size) parts.push("active faults: " + [...inForce].join(", "));
   if (data.rates) {
     const { window: size, done, failed, median, tail } = data.rates;
     const i = Math.min(done.length - 1, Math.floor(nanos / size));
-    parts.push(count(done[i]) + " completed in " + span(size) + (failed[i] ? ", " + count(failed[i]) + " refused or lost" : ""));
+    parts.push(count(done[i]) + " completed in " + span(size) + (failed[i] ? ", " + count(failed[i]) + " rejected or lost" : ""));
     if (tail[i] >= 0) parts.push("latency p50 " + span(median[i] * 1000) + ", p99 " + span(tail[i] * 1000));
   }
   return parts.join(" · ");

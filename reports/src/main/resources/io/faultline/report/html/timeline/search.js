@@ -2,7 +2,7 @@
 
 const filter = byId("filter"), shown = byId("shown"), body = document.querySelector("#events tbody");
 const topics = data.events.topics.filter(topic => data.events.sentences.some((_, i) => i % 2 === 0 && data.events.topics[data.events.sentences[i]] === topic));
-filter.closest(".filter").after(make("div", { class: "chips", role: "group", "aria-label": "Kinds of events" },
+filter.closest(".filter").after(make("div", { class: "chips", role: "group", "aria-label": "Event topics" },
   ...topics.map(topic => chip(topic, topic, hiddenTopics, search))));
 filter.hidden = false;
 filter.addEventListener("input", () => {
@@ -40,11 +40,11 @@ function list() {
     make("td", { class: "actor" }, events.who(n))));
   if (inView.length > rows.length) {
     rows.push(make("tr", { class: "cut" }, make("td", { colspan: "4" },
-      button("Show more of the " + count(inView.length), "Show more events", () => { more++; list(); }))));
+      button("Show more (" + count(inView.length) + " in total)", "Show more events", () => { more++; list(); }))));
   }
   body.replaceChildren(...rows);
   shown.textContent = counted(inView.length, "event")
-    + (from > 0 || to < END ? " in the stretch that the timeline shows; " + count(matches.length) + " in the whole run" : "");
+    + (from > 0 || to < END ? " in the visible time range; " + count(matches.length) + " in the whole run" : "");
 }
 
 // A page that is loaded again shows the same stretch.
@@ -61,7 +61,7 @@ if (data.events.leftOut.length) {
   const parts = [];
   for (let i = 0; i < all.length; i += 2) parts.push(make("li", {}, count(all[i]) + " × " + all[i + 1]));
   const sum = all.filter((_, i) => i % 2 === 0).reduce((a, b) => a + b, 0);
-  byId("leftout").append(make("details", {}, make("summary", {}, counted(sum, "event") + " not on this page, and not searched; events.ndjson has all"), make("ul", {}, ...parts)));
+  byId("leftout").append(make("details", {}, make("summary", {}, counted(sum, "event") + " omitted from this report and its filter; see events.ndjson"), make("ul", {}, ...parts)));
 }
 
 // Links of the page to moments.
@@ -69,7 +69,7 @@ for (const element of document.querySelectorAll("[data-event]")) {
   element.replaceChildren(make("a", { href: "#event-" + element.dataset.event }, ...element.childNodes));
 }
 for (const element of document.querySelectorAll("[data-finding]")) {
-  element.replaceChildren(make("a", { href: "#found-" + element.dataset.finding, title: "Show it on the timeline" }, ...element.childNodes));
+  element.replaceChildren(make("a", { href: "#found-" + element.dataset.finding, title: "Show on the timeline" }, ...element.childNodes));
 }
 
 // The fixed picture of the same is for print.
