@@ -5,18 +5,18 @@ import java.time.Duration;
 /// How long to wait after a failed attempt: `base`, then each time `factor` times as long, up to
 /// `cap`.
 public record Backoff(
-        @Setting(value = "the wait after the first failed attempt", byDefault = "100ms")
+        @Setting(value = "the delay after the first failed attempt", byDefault = "100ms")
                 Duration base,
-        @Setting(value = "how much longer each wait is than the one before", byDefault = "2")
+        @Setting(value = "the factor by which the delay grows after each attempt", byDefault = "2")
                 double factor,
-        @Setting(value = "the longest wait", byDefault = "1h") Duration cap,
-        @Setting(value = "how they vary at random", byDefault = "none") Jitter jitter) {
+        @Setting(value = "the maximum delay", byDefault = "1h") Duration cap,
+        @Setting(value = "how delays are randomised", byDefault = "none") Jitter jitter) {
 
     public Backoff {
         Require.notNegative("base", base);
         Require.notNegative("cap", cap);
         if (!(factor >= 1)) {
-            throw new IllegalArgumentException("factor must be at least 1, but was " + factor);
+            throw new IllegalArgumentException("factor must be at least 1; got " + factor);
         }
     }
 

@@ -11,7 +11,7 @@ public record Bandwidth(Bytes perSecond) {
 
     public Bandwidth {
         if (perSecond.count() < 1) {
-            throw new IllegalArgumentException("a bandwidth must be more than 0");
+            throw new IllegalArgumentException("a bandwidth must be greater than 0");
         }
     }
 

@@ -11,7 +11,7 @@ public record Bytes(long count) {
 
     public Bytes {
         if (count < 0) {
-            throw new IllegalArgumentException("a size must not be negative, but was " + count);
+            throw new IllegalArgumentException("a size must not be negative; got " + count);
         }
     }
 

@@ -41,7 +41,7 @@ public final class Changed {
                                 .toArray(Method[]::new),
                         constructor);
             } catch (NoSuchMethodException e) {
-                throw new AssertionError("every record has it", e);
+                throw new AssertionError("every record has a canonical constructor", e);
             }
         }
     }

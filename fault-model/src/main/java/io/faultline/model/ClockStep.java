@@ -9,7 +9,7 @@ public record ClockStep(long nanos) {
 
     public ClockStep {
         if (nanos == 0) {
-            throw new IllegalArgumentException("a clock that is set by nothing is not set");
+            throw new IllegalArgumentException("a clock offset must not be 0");
         }
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /// Any length up to that of the wait is as likely as any other ("full jitter": M. Brooker,
 /// *Exponential backoff and jitter*, AWS Architecture Blog, 2015).
-@Definition("any time up to the configured one, uniformly")
+@Definition("a uniformly random delay up to the configured delay")
 public record Full() implements Jitter {
 
     @Override

@@ -5,7 +5,7 @@ import io.faultline.kernel.random.RandomStream;
 import java.time.Duration;
 
 /// Waits are as long as they are.
-@Definition("the configured time")
+@Definition("exactly the configured delay")
 public record None() implements Jitter {
 
     @Override

@@ -9,7 +9,7 @@ public record Probability(double value) {
 
     public Probability {
         if (!(value >= 0 && value <= 1)) {
-            throw new IllegalArgumentException("a probability lies in [0, 1], but was " + value);
+            throw new IllegalArgumentException("a probability must be in [0, 1]; got " + value);
         }
     }
 }

@@ -32,74 +32,80 @@ import java.util.TreeMap;
 
 /// What the system does about failures. Parts that are left out do not run.
 public record Protocol(
-        @Setting("heartbeats and their listeners; if left out, there are none")
-                Optional<FailureDetector> detector,
-        @Setting(value = "when reports become suspicion and failure", byDefault = "{}")
-                SuspicionSettings suspicion,
-        @Setting("the barrier of the partitions; if left out, there are no rounds")
-                Optional<BarrierSettings> barrier,
-        @Setting(value = "how many partitions must be healthy", byDefault = "strict-majority")
-                Quorum quorum,
-        @Setting(value = "which partitions count for the quorum", byDefault = "{}") Census census,
-        @Setting(value = "how failed partitions are recovered", byDefault = "{}")
-                RecoverySettings recovery,
-        @Setting("the synchronisation of ghosts; if left out, there are none")
-                Optional<GhostSettings> ghosts,
-        @Setting("levels the load between recoveries; if left out, the load is not levelled")
-                Optional<BalancerSettings> balancer,
-        @Setting("watches the health of the system and raises alerts; if left out, there is none")
-                Optional<MonitorSettings> monitor,
+        @Setting("the failure detector; default: none") Optional<FailureDetector> detector,
         @Setting(
-                        "which partitions depend on others and join again after them; if left out,"
-                                + " none do")
+                        value = "how failure reports lead to suspicion and to a declared failure",
+                        byDefault = "{}")
+                SuspicionSettings suspicion,
+        @Setting("the barrier that synchronises the shards in rounds; default: none")
+                Optional<BarrierSettings> barrier,
+        @Setting(value = "how many shards must be healthy", byDefault = "strict-majority")
+                Quorum quorum,
+        @Setting(value = "which shards count towards the quorum", byDefault = "{}") Census census,
+        @Setting(value = "how failed shards are recovered", byDefault = "{}")
+                RecoverySettings recovery,
+        @Setting(
+                        "periodic synchronisation of ghosts (boundary data) between neighbouring"
+                                + " shards; default: none")
+                Optional<GhostSettings> ghosts,
+        @Setting("a load balancer that moves entities between recoveries; default: none")
+                Optional<BalancerSettings> balancer,
+        @Setting("a health monitor that raises alerts; default: none")
+                Optional<MonitorSettings> monitor,
+        @Setting("which shards depend on others and must rejoin when those return; default: none")
                 Optional<DependencySettings> dependencies,
-        @Setting("foresees failures, so that nodes can move to other machines; if left out, none")
+        @Setting(
+                        "failure prediction, which lets nodes move to other machines before they"
+                                + " fail; default: none")
                 Optional<Prediction> prediction,
-        @Setting("jobs that partitions do beside their operations; if left out, none")
+        @Setting("jobs that shards run in addition to their operations; default: none")
                 Optional<Jobs> jobs,
-        @Setting("what nodes conclude that are cut off or accused; if left out, nothing")
+        @Setting("how nodes react to being isolated or accused; default: no reaction")
                 Optional<MemberSettings> members,
-        @Setting("what kills nodes from outside that do not answer; if left out, nothing")
+        @Setting("external health checks that kill unresponsive nodes; default: none")
                 Optional<HealthChecks> healthChecks,
         @Setting(
-                        "further controllers and their nodes; each judges failures and quorum by"
-                                + " itself, and recovers nothing")
+                        "additional controllers and their nodes; each tracks failures and the"
+                                + " quorum independently, but runs no recoveries")
                 Map<String, NodeId> handlers,
-        @Setting("actors of your own, by name; where they live is for their classes to say")
+        @Setting("custom actors, by name; each actor's class specifies its node")
                 Map<String, OwnActor> actors,
         @Setting(
-                        value = "which controller is in charge, and how its successor is found",
+                        value = "which controller is the leader, and how its successor is chosen",
                         byDefault = "fixed")
                 Leadership leadership,
         @Setting(
-                        "how partitions hand buckets over to each other; if left out, controllers"
-                                + " say who owns them")
+                        "how shards transfer buckets directly to each other; default: controllers"
+                                + " assign the owners")
                 Optional<Migration> migration,
         @Setting(
-                        "partitions that work in slices of time and wait for their neighbours; if"
-                                + " left out, they do not")
+                        "lockstep execution: shards work in time slices and wait for their"
+                                + " neighbours; default: none")
                 Optional<Lockstep> lockstep,
-        @Setting("nodes that look after themselves, without a coordinator; if left out, none do")
+        @Setting("nodes that detect and handle failures without a coordinator; default: none")
                 Optional<Peers> peers,
-        @Setting("keys that several partitions store alike, and none owns; if left out, none")
+        @Setting(
+                        "leaderless replication: each key is stored on several shards and has no"
+                                + " owner; default: none")
                 Optional<Replication> replication) {
 
     public Protocol {
         if (migration.isPresent() && balancer.isPresent()) {
             throw new IllegalArgumentException(
-                    "there is a balancer, which has nothing to move: with migration, partitions"
-                            + " hand buckets over by themselves; leave one of the two out");
+                    "balancer must not be combined with migration, in which shards transfer buckets"
+                            + " themselves; remove one of the two");
         }
         if (!(recovery.scope() instanceof Whole)
                 && (migration.isPresent() || !recovery.hasScope())) {
             throw new IllegalArgumentException(
-                    "recovery.scope is for strategies that move entities, such as phased, and not"
-                            + " for migration; leave it out");
+                    "recovery.scope must not be combined with migration; it applies only to"
+                            + " strategies that move entities, such as phased, so remove it");
         }
         if (migration.isPresent() && recovery.strategy().failover().isPresent()) {
             throw new IllegalArgumentException(
-                    "standbys take over when a controller says so, but with migration, partitions"
-                            + " hand buckets over by themselves; leave one of the two out");
+                    "failover must not be combined with migration: a controller promotes standbys,"
+                        + " but with migration shards transfer buckets themselves; remove one of"
+                        + " the two");
         }
         checkNames("handlers", handlers.keySet());
         checkNames("actors", actors.keySet());
@@ -143,8 +149,8 @@ public record Protocol(
         for (var name : names) {
             if (!name.matches("[A-Z][A-Za-z0-9-]*") || name.matches("P[0-9]+")) {
                 throw new IllegalArgumentException(
-                        ("%s have names that begin with a capital letter and are not those"
-                                        + " of partitions, but there was '%s'")
+                        ("names of %s must begin with a capital letter, contain only letters,"
+                                        + " digits and hyphens, and not be shard ids; got '%s'")
                                 .formatted(whose, name));
             }
         }

@@ -6,7 +6,7 @@ package io.faultline.model;
 public record Rate(double perSecond) {
     public Rate {
         if (!(perSecond > 0 && perSecond < Double.POSITIVE_INFINITY)) {
-            throw new IllegalArgumentException("a rate must be positive, but was " + perSecond);
+            throw new IllegalArgumentException("a rate must be positive; got " + perSecond);
         }
     }
 }

@@ -13,34 +13,34 @@ public final class Require {
     public static void positive(String name, Duration span) {
         if (!span.isPositive()) {
             throw new IllegalArgumentException(
-                    name + " must be longer than 0, but was " + SimTime.format(span.toNanos()));
+                    name + " must be longer than 0; got " + SimTime.format(span.toNanos()));
         }
     }
 
     public static void notNegative(String name, Duration span) {
         if (span.isNegative()) {
             throw new IllegalArgumentException(
-                    name + " must not be negative, but was " + SimTime.format(span.toNanos()));
+                    name + " must not be negative; got " + SimTime.format(span.toNanos()));
         }
     }
 
     public static void notNegative(String name, long value) {
         if (value < 0) {
-            throw new IllegalArgumentException(name + " must not be negative, but was " + value);
+            throw new IllegalArgumentException(name + " must not be negative; got " + value);
         }
     }
 
     /// @param whose name of the kind of thing that needs them
     public static void some(String whose, String what, List<?> things) {
         if (things.isEmpty()) {
-            throw new IllegalArgumentException(whose + " needs " + what);
+            throw new IllegalArgumentException(whose + " must list one or more " + what);
         }
     }
 
     public static void atLeast(int least, String name, long value) {
         if (value < least) {
             throw new IllegalArgumentException(
-                    name + " must be at least " + least + ", but was " + value);
+                    name + " must be at least " + least + "; got " + value);
         }
     }
 }

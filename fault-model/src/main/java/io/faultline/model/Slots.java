@@ -6,8 +6,8 @@ import java.time.Duration;
 
 /// As many times the wait as one of the numbers 1 to `slots`, each as likely as the others (slotted
 /// backoff, as in ALOHA and Ethernet).
-@Definition("a multiple of the configured time, by 1 to `slots`")
-public record Slots(@Setting("how many slots there are") int slots) implements Jitter {
+@Definition("the configured delay multiplied by a random integer from 1 to `slots`")
+public record Slots(@Setting("the number of slots") int slots) implements Jitter {
 
     public Slots {
         Require.atLeast(1, "slots", slots);

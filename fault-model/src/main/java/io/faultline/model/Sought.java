@@ -28,7 +28,9 @@ public final class Sought {
             return Optional.of(new Sought(Pattern.compile(text.substring(1, text.length() - 1))));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
-                    "'%s' is no regular expression: %s".formatted(text, e.getDescription()), e);
+                    "'%s' is not a valid regular expression: %s"
+                            .formatted(text, e.getDescription()),
+                    e);
         }
     }
 

@@ -20,8 +20,7 @@ public record VectorClock(SortedMap<String, Long> counts) {
 
     public VectorClock {
         if (counts.values().stream().anyMatch(count -> count < 1)) {
-            throw new IllegalArgumentException(
-                    "events are counted from 1, but there was " + counts);
+            throw new IllegalArgumentException("event counts must be at least 1; got " + counts);
         }
         counts = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(counts));
     }

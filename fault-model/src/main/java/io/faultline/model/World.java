@@ -287,7 +287,7 @@ public final class World implements PartContext {
         var guest = guests.get(name);
         if (guest == null) {
             throw new IllegalArgumentException(
-                    "there is no actor '" + name + "' yet; known: " + guests.keySet());
+                    "actor '" + name + "' does not exist yet; known: " + guests.keySet());
         }
         return guest;
     }

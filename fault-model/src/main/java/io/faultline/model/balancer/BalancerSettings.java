@@ -11,23 +11,24 @@ import java.time.Duration;
 
 /// The balancer, which moves entities from partitions with many to partitions with few.
 public record BalancerSettings(
-        @Setting(value = "the period at which it looks at the loads", byDefault = "10s")
-                Duration interval,
+        @Setting(value = "the interval between load checks", byDefault = "10s") Duration interval,
         @Setting(
                         value =
-                                "how much above the mean the heaviest may be, as a part of the"
+                                "how far the highest load may exceed the mean, as a fraction of the"
                                         + " mean",
                         byDefault = "0.2")
                 double threshold,
-        @Setting(value = "the maximum number of rounds each time", byDefault = "10") int rounds,
-        @Setting(value = "how long a round may take", byDefault = "5s") Duration roundTimeout,
+        @Setting(value = "the maximum number of rounds per check", byDefault = "10") int rounds,
+        @Setting(value = "the timeout for one round", byDefault = "5s") Duration roundTimeout,
         @Setting(
                         value =
-                                "the maximum number of entities that one partition gives to another"
-                                        + " in a round",
+                                "the maximum number of entities that one shard sends to another per"
+                                        + " round",
                         byDefault = "100")
                 int batch,
-        @Setting(value = "which partitions give to which", byDefault = "heaviest-to-lightest")
+        @Setting(
+                        value = "how shards are paired to exchange entities",
+                        byDefault = "heaviest-to-lightest")
                 Exchange exchange)
         implements Part {
 
@@ -35,8 +36,7 @@ public record BalancerSettings(
         Require.positive("interval", interval);
         Require.positive("roundTimeout", roundTimeout);
         if (!(threshold >= 0)) {
-            throw new IllegalArgumentException(
-                    "threshold must not be negative, but was " + threshold);
+            throw new IllegalArgumentException("threshold must not be negative; got " + threshold);
         }
         Require.atLeast(1, "rounds", rounds);
         Require.atLeast(1, "batch", batch);

@@ -13,23 +13,29 @@ import java.util.Optional;
 
 /// The barrier at which the partitions meet, round after round.
 public record BarrierSettings(
-        @Setting(value = "the time from the opening of a round to its deadline", byDefault = "5s")
+        @Setting(value = "the time from the start of a round to its deadline", byDefault = "5s")
                 Duration timeout,
         @Setting(
-                        value = "what opens a round: its first arrival, or the release before",
+                        value =
+                                "the event that starts a round: the first arrival, or the previous"
+                                        + " release",
                         byDefault = "first-arrival")
                 Opening opens,
         @Setting(
-                        "how long a partition works between its release and its next arrival; if"
-                                + " left out, partitions arrive only when the script says so")
+                        "how long a shard works between its release and its next arrival; default:"
+                                + " shards arrive only as scripted")
                 Optional<Distribution> work,
-        @Setting(value = "how long after a round the next one may open", byDefault = "0ms")
+        @Setting(
+                        value =
+                                "the minimum time between the end of one round and the start of the"
+                                        + " next",
+                        byDefault = "0ms")
                 Duration gap,
         @Setting(value = "what happens to a round at its deadline", byDefault = "break")
                 OnDeadline onDeadline,
         @Setting(
                         value =
-                                "the period at which an open round is looked at; with 0 it ends at"
+                                "the polling interval for an open round; with 0, a round ends at"
                                         + " the exact time",
                         byDefault = "0ms")
                 Duration poll)
@@ -41,8 +47,8 @@ public record BarrierSettings(
         Require.notNegative("poll", poll);
         if (work.isPresent() && work.get().max() <= 0 && gap.isZero() && poll.isZero()) {
             throw new IllegalArgumentException(
-                    "with no work, no gap and no poll the rounds would repeat for ever at one"
-                            + " instant; give one of them a positive time");
+                    "at least one of work, gap and poll must be longer than 0; otherwise rounds"
+                            + " repeat forever without time advancing");
         }
     }
 

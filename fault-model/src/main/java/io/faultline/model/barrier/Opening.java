@@ -4,10 +4,10 @@ import io.faultline.model.Definition;
 
 /// What opens a round, and so has its time-out begin to run.
 public enum Opening {
-    @Definition("with the first arrival")
+    @Definition("a round starts when the first shard arrives")
     FIRST_ARRIVAL,
     @Definition(
-            "with the release of the round before, or the start; each round is over after the"
-                    + " time-out at the latest, even if no partition arrives")
+            "a round starts when the previous round is released, or when the run starts; it ends by"
+                    + " its timeout even if no shard arrives")
     RELEASE
 }

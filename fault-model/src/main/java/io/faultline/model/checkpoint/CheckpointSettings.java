@@ -16,64 +16,70 @@ import java.util.Optional;
 /// How partitions write their state to the disks of their nodes, and read it again.
 public record CheckpointSettings(
         @Setting(
-                        "the time from one checkpoint to the next; if left out, the best one for"
-                                + " `failures`, or else 5m")
+                        "the time between checkpoints; default: the optimal interval for `failures`"
+                                + " if that is set, otherwise 5m")
                 Optional<Duration> interval,
         @Setting(
-                        "the mean time between failures of a node, from which the interval is"
-                                + " computed; if left out, interval says it")
+                        "a node's mean time between failures, used to compute the optimal interval;"
+                                + " default: `interval` applies")
                 Optional<Duration> failures,
         @Setting(
                         value =
-                                "whether operations are refused while a checkpoint is written; the"
-                                        + " next one then begins an `interval` after the last one"
-                                        + " is durable",
+                                "whether operations are refused while a checkpoint is written; if"
+                                        + " so, the next checkpoint starts one `interval` after the"
+                                        + " previous one is durable",
                         byDefault = "false")
                 boolean blocking,
-        @Setting(value = "what writing takes besides the time for the data", byDefault = "0ms")
-                Duration duration,
-        @Setting(value = "how much state a partition has", byDefault = "0B") Bytes state,
         @Setting(
-                        "how much of it changes in a second; all of it may have changed at any time"
-                                + " if left out")
+                        value =
+                                "the fixed cost of writing a checkpoint, in addition to the time to"
+                                        + " write its data",
+                        byDefault = "0ms")
+                Duration duration,
+        @Setting(value = "the size of a shard's state", byDefault = "0B") Bytes state,
+        @Setting(
+                        "how much state changes per second; default: all state may have changed at"
+                                + " any time")
                 Optional<Bandwidth> changes,
         @Setting(
                         value =
-                                "every n-th checkpoint is a full one; the others hold what has"
-                                        + " changed since the one before",
+                                "every n-th checkpoint is full; the others are incremental and hold"
+                                        + " the changes since the previous checkpoint",
                         byDefault = "1")
                 int fullEvery,
-        @Setting("how much the disk writes or reads in a second; unlimited if left out")
+        @Setting("the disk's read and write bandwidth; default: unlimited")
                 Optional<Bandwidth> disk,
-        @Setting("how checkpoints are compressed; not at all if left out")
+        @Setting("how checkpoints are compressed; default: no compression")
                 Optional<Compression> compression,
-        @Setting(
-                        "after which time a checkpoint that is still being written is given up;"
-                                + " never if left out")
+        @Setting("the time after which an unfinished checkpoint is abandoned; default: no timeout")
                 Optional<Duration> timeout,
         @Setting(
                         value =
-                                "whether it is only given up when the next one is due, and may be"
-                                        + " written until then",
+                                "whether a checkpoint that has timed out may still complete until"
+                                        + " the next one is due",
                         byDefault = "false")
                 boolean timeoutWaits,
         @Setting(
-                        "how many in a row may be given up; with one more, the partition goes back"
-                                + " to its last checkpoint, or begins from scratch; any number if"
-                                + " left out")
+                        "how many consecutive checkpoints may be abandoned; after one more, the"
+                                + " shard rolls back to its last checkpoint or starts from scratch;"
+                                + " default: unlimited")
                 Optional<Integer> tolerated,
-        @Setting(value = "how old a checkpoint becomes before it is dropped", byDefault = "168h")
+        @Setting(value = "the age at which a checkpoint is deleted", byDefault = "168h")
                 Duration retention,
-        @Setting("how many checkpoints are kept; any number if left out") Optional<Integer> keep,
-        @Setting(value = "what restoring takes besides the time for the data", byDefault = "30s")
+        @Setting("the number of checkpoints to keep; default: unlimited") Optional<Integer> keep,
+        @Setting(
+                        value =
+                                "the fixed cost of restoring a checkpoint, in addition to the time"
+                                        + " to read its data",
+                        byDefault = "30s")
                 Duration restart,
         @Setting(
-                        "the time to go back to: the newest checkpoint that is not younger is"
-                                + " restored; the newest of all if left out")
+                        "the point in time to roll back to: the newest checkpoint taken at or"
+                                + " before it is restored; default: the newest checkpoint")
                 Optional<Duration> target,
         @Setting(
-                        "for how long a written checkpoint is in the memory of the operating system"
-                                + " alone, where a crash takes it; not at all if left out")
+                        "how long a written checkpoint stays only in the page cache, where a crash"
+                                + " loses it; default: durable immediately")
                 Optional<Duration> unflushed)
         implements Part {
 
@@ -82,7 +88,8 @@ public record CheckpointSettings(
     public CheckpointSettings {
         if (interval.isPresent() && failures.isPresent()) {
             throw new IllegalArgumentException(
-                    "interval is computed from failures, so only one of them can be given");
+                    "interval and failures must not both be set, because the first is computed from"
+                            + " the second");
         }
         Require.positive("retention", retention);
         Require.notNegative("duration", duration);
@@ -91,19 +98,20 @@ public record CheckpointSettings(
         keep.ifPresent(each -> Require.atLeast(1, "keep", each));
         if (fullEvery > 1 && changes.isEmpty()) {
             throw new IllegalArgumentException(
-                    "fullEvery needs changes, which says how much the others hold");
+                    "fullEvery requires changes, which determines the size of incremental"
+                            + " checkpoints");
         }
         timeout.ifPresent(each -> Require.positive("timeout", each));
         if (tolerated.isPresent() && (tolerated.get() < 0 || timeout.isEmpty())) {
             throw new IllegalArgumentException(
-                    "tolerated must be at least 0, and needs timeout, which gives checkpoints up");
+                    "tolerated must be at least 0, and requires timeout");
         }
         failures.ifPresent(each -> Require.positive("failures", each));
         if (!period(interval, failures, writing(duration, state, disk, compression)).isPositive()) {
             throw new IllegalArgumentException(
                     failures.isPresent()
-                            ? "failures needs duration, or state and disk: a checkpoint that takes"
-                                    + " no time has no best interval"
+                            ? "failures requires duration, or both state and disk: a checkpoint"
+                                    + " that takes no time has no optimal interval"
                             : "interval must be longer than 0");
         }
     }
@@ -182,13 +190,17 @@ public record CheckpointSettings(
 
     /// How checkpoints are compressed: less is written, but the processor has to keep up.
     public record Compression(
-            @Setting(value = "how many times smaller the data becomes", byDefault = "3")
+            @Setting(
+                            value =
+                                    "the compression ratio: original size divided by compressed"
+                                            + " size",
+                            byDefault = "3")
                     double ratio,
-            @Setting("how much data is compressed, or decompressed, in a second") Bandwidth rate) {
+            @Setting("how much data is compressed or decompressed per second") Bandwidth rate) {
 
         public Compression {
             if (!(ratio >= 1) || Double.isInfinite(ratio)) {
-                throw new IllegalArgumentException("ratio must be at least 1, but was " + ratio);
+                throw new IllegalArgumentException("ratio must be at least 1; got " + ratio);
             }
         }
     }

@@ -8,24 +8,26 @@ import java.util.Optional;
 
 /// How entities are divided into buckets, and how many copies of each there are.
 public record BucketSettings(
-        @Setting("how many buckets there are; each partition owns about as many at the start")
+        @Setting("the number of buckets; initially they are spread about evenly over the shards")
                 int count,
         @Setting(
-                        value = "how many replicas a bucket has beside what its owner stores",
+                        value =
+                                "the number of replicas of each bucket, in addition to the owner's"
+                                        + " copy",
                         byDefault = "1")
                 int replicas,
         @Setting(
-                        "the domains over which the copies of a bucket are spread: `rack`, `zone`"
-                                + " or `region`; if left out, only their nodes differ")
+                        "the failure domains across which a bucket's copies are spread: `rack`,"
+                                + " `zone` or `region`; default: distinct nodes only")
                 Optional<Domain> apart,
         @Setting(
-                        "the period at which owners send what was written to their replicas; if"
-                                + " left out, a write counts only when all replicas have it")
+                        "the interval at which owners send new writes to their replicas; default:"
+                            + " synchronous, so a write completes only when all replicas have it")
                 Optional<Duration> lag,
         @Setting(
                         value =
-                                "how long a replica may be missing before it is made on another"
-                                        + " partition",
+                                "how long a replica may be missing before it is rebuilt on another"
+                                        + " shard",
                         byDefault = "1m")
                 Duration rebuildAfter) {
 
@@ -35,11 +37,12 @@ public record BucketSettings(
     public BucketSettings {
         if (count < 1 || count > MAX_BUCKETS) {
             throw new IllegalArgumentException(
-                    "count lies in [1, " + MAX_BUCKETS + "], but was " + count);
+                    "count must be in [1, " + MAX_BUCKETS + "]; got " + count);
         }
         Require.notNegative("replicas", replicas);
         if (lag.isPresent() && !lag.get().isPositive()) {
-            throw new IllegalArgumentException("lag must be longer than 0; leave it out for none");
+            throw new IllegalArgumentException(
+                    "lag must be longer than 0; omit it for synchronous replication");
         }
         Require.notNegative("rebuildAfter", rebuildAfter);
     }

@@ -21,7 +21,7 @@ record ClockState(long since, long counted, long set, int ppm) {
     ClockState {
         if (ppm <= -MILLION || ppm > MILLION) {
             throw new IllegalArgumentException(
-                    "a clock goes on, and at most twice as fast, but it was too fast by "
+                    "a clock must run forward, at most twice as fast as normal; got a drift of "
                             + ppm
                             + " ppm");
         }

@@ -4,8 +4,10 @@ import io.faultline.model.Definition;
 
 /// How a node serves the operations of clients.
 public enum Discipline {
-    @Definition("operations wait for each other and for all other work of their node, and delay it")
+    @Definition(
+            "operations share one queue with all other work on their node, so each delays the"
+                    + " other")
     QUEUE,
-    @Definition("operations run side by side and delay nothing")
+    @Definition("operations run concurrently and do not delay other work")
     CONCURRENT
 }

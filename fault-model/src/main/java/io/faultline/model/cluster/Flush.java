@@ -11,38 +11,39 @@ import java.util.Optional;
 /// How what a node is told gets to its disk before, or after, the node says that it has it.
 @Shorthand("takes")
 public record Flush(
-        @Setting("how long a disk takes to store all that has come since the last flush began")
+        @Setting("how long one flush takes; it persists all writes since the previous flush began")
                 Distribution takes,
         @Setting(
                         value =
-                                "whether everything else on the node waits for a flush, heartbeats"
-                                        + " included, as where one thread does it all",
+                                "whether a flush blocks all other work on the node, including"
+                                        + " heartbeats, as in a single-threaded server",
                         byDefault = "false")
                 boolean blocking,
         @Setting(
-                        "the period of flushes for which no answer waits, so that a crash takes"
-                                + " what was answered since; if left out, answers wait")
+                        "the interval between background flushes; responses do not wait for them,"
+                                + " so a crash loses the writes acknowledged since the last flush;"
+                                + " default: responses wait for the flush")
                 Optional<Duration> every,
         @Setting(
                         value =
-                                "what a node does that starts again and finds what it has stored to"
-                                        + " be corrupt: `refuse` everything until its disk is"
-                                        + " replaced, or `forget` what comes after the damage",
+                                "what a node does if it restarts and finds its stored data corrupt:"
+                                    + " `refuse` everything until its disk is replaced, or `forget`"
+                                    + " the data after the corruption",
                         byDefault = "refuse")
                 OnDamage onDamage) {
 
     /// What a node does that starts again and cannot read all that it has stored.
     public enum OnDamage {
-        @Definition("the node takes no part any more")
+        @Definition("the node stops participating")
         REFUSE,
-        @Definition("the node goes on from before the damage")
+        @Definition("the node continues with the data before the corruption")
         FORGET
     }
 
     public Flush {
         if (every.filter(period -> !period.isPositive()).isPresent()) {
             throw new IllegalArgumentException(
-                    "every must be longer than 0; leave it out, and answers wait for the disk");
+                    "every must be longer than 0; omit it to make responses wait for the disk");
         }
     }
 }

@@ -146,7 +146,7 @@ public class Node implements Host {
                 .map(kind::cast)
                 .filter(which)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no " + kind + " lives on " + this));
+                .orElseThrow(() -> new IllegalStateException(this + " hosts no " + kind));
     }
 
     /// All actors of a kind on this node, in the order in which they moved in.

@@ -8,8 +8,15 @@ import java.time.Duration;
 /// What a watcher does after a pause of its own, in which all others have seemed silent: for a
 /// while it accuses no partition, until it has read what came meanwhile.
 public record OwnPause(
-        @Setting(value = "how long its own pause is at least", byDefault = "5s") Duration longer,
-        @Setting(value = "for how long it suspects no partition afterwards", byDefault = "5s")
+        @Setting(
+                        value =
+                                "the minimum length of a pause that makes the watcher distrust"
+                                        + " itself",
+                        byDefault = "5s")
+                Duration longer,
+        @Setting(
+                        value = "how long after such a pause the watcher suspects no shard",
+                        byDefault = "5s")
                 Duration quiet) {
 
     public OwnPause {

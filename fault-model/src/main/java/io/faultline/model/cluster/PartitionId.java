@@ -7,7 +7,7 @@ package io.faultline.model.cluster;
 public record PartitionId(int rank) implements Comparable<PartitionId> {
     public PartitionId {
         if (rank < 0) {
-            throw new IllegalArgumentException("ranks start at 0, but was " + rank);
+            throw new IllegalArgumentException("a rank must not be negative; got " + rank);
         }
     }
 

@@ -19,37 +19,37 @@ import java.util.stream.Stream;
 /// of a zone over its racks. Zones and racks are numbered through the whole system: `z0`, `z1`, …;
 /// `r0`, `r1`, … The coordinator has a node of its own, `coordinator`.
 public record Topology(
-        @Setting(
-                        "how many partitions the system has; 0 for nodes with actors of your own"
-                                + " alone")
-                int partitions,
-        @Setting("how many nodes host them; as many as partitions if left out")
+        @Setting("the number of shards; 0 if the nodes run only custom actors") int partitions,
+        @Setting("the number of nodes that host the shards; default: one per shard")
                 Optional<Integer> nodes,
-        @Setting("what the nodes are called, in order; n0, n1, … if left out") List<String> names,
-        @Setting(value = "how many entities a partition owns at the start", byDefault = "1000")
-                int entities,
-        @Setting("regions, over which the nodes are dealt in blocks") List<String> regions,
-        @Setting(value = "how many zones each region has", byDefault = "1") int zones,
-        @Setting(value = "how many racks each zone has", byDefault = "1") int racks,
+        @Setting("the node names, in order; default: n0, n1, …") List<String> names,
         @Setting(
-                        "the region, zone or rack of the coordinator's node, in the first zone and"
-                                + " rack of it; those of n0 if left out")
+                        value = "the number of entities that each shard owns initially",
+                        byDefault = "1000")
+                int entities,
+        @Setting("the regions; nodes are assigned to them in consecutive blocks")
+                List<String> regions,
+        @Setting(value = "the number of zones per region", byDefault = "1") int zones,
+        @Setting(value = "the number of racks per zone", byDefault = "1") int racks,
+        @Setting(
+                        "the region, zone or rack of the coordinator's node, which is placed in the"
+                                + " first zone and rack there; default: the same as n0")
                 Optional<String> coordinator,
-        @Setting(value = "what messages meet on their way", byDefault = "{}")
+        @Setting(value = "the network's latency, jitter and message loss", byDefault = "{}")
                 NetworkSettings network,
         @Setting(
-                        value = "how long after the start each partition begins to work",
+                        value = "how long after the start of the run each shard begins to work",
                         byDefault = "0ms")
                 Distribution startJitter,
         @Setting(
                         value =
-                                "whether all nodes send heartbeats, ask others and renew leases at"
-                                        + " the same times; if not, each has its own",
+                                "whether all nodes send heartbeats, send probes and renew leases at"
+                                    + " the same instants; otherwise each node has its own offset",
                         byDefault = "false")
                 boolean inStep,
         @Setting(
-                        "the buckets that entities are in, which have owners and replicas; if left"
-                                + " out, entities are only counted")
+                        "groups entities into buckets, which have owners and replicas; default:"
+                                + " entities are only counted")
                 Optional<BucketSettings> buckets) {
 
     /// The node of the coordinator.
@@ -61,49 +61,52 @@ public record Topology(
     public Topology {
         if (partitions < 0 || partitions > MAX_PARTITIONS) {
             throw new IllegalArgumentException(
-                    "partitions lies in [0, " + MAX_PARTITIONS + "], but was " + partitions);
+                    "partitions must be in [0, " + MAX_PARTITIONS + "]; got " + partitions);
         }
         names = List.copyOf(names);
         if (partitions == 0 && nodes.isEmpty() && names.isEmpty()) {
-            throw new IllegalArgumentException("without partitions, nodes says how many there are");
+            throw new IllegalArgumentException("nodes must be set if partitions is 0");
         }
         int hosts = nodes.orElse(names.isEmpty() ? partitions : names.size());
         if (!names.isEmpty() && names.size() != hosts) {
             throw new IllegalArgumentException(
-                    "names has one for each node, of which there are %s, but has %s"
+                    "names must have one entry per node, %s; got %s"
                             .formatted(hosts, names.size()));
         }
         int most = partitions == 0 ? MAX_PARTITIONS : partitions;
         if (hosts < 1 || hosts > most) {
-            throw new IllegalArgumentException("nodes lies in [1, " + most + "], but was " + hosts);
+            throw new IllegalArgumentException("nodes must be in [1, " + most + "]; got " + hosts);
         }
         if (regions.size() > hosts) {
             throw new IllegalArgumentException(
-                    "there are more regions than nodes: " + regions.size() + " and " + hosts);
+                    "regions must have no more entries than there are nodes, "
+                            + hosts
+                            + "; got "
+                            + regions.size());
         }
         Require.atLeast(1, "zones", zones);
         Require.atLeast(1, "racks", racks);
         int inRegion = hosts / Math.max(1, regions.size());
         if (zones > inRegion) {
             throw new IllegalArgumentException(
-                    "zones must not be more than the nodes of a region, %s, but was %s"
+                    "zones must be at most the number of nodes per region, %s; got %s"
                             .formatted(inRegion, zones));
         }
         if (racks > inRegion / zones) {
             throw new IllegalArgumentException(
-                    "racks must not be more than the nodes of a zone, %s, but was %s"
+                    "racks must be at most the number of nodes per zone, %s; got %s"
                             .formatted(inRegion / zones, racks));
         }
         Require.notNegative("entities", entities);
         buckets.ifPresent(each -> {
             if (each.count() < partitions) {
                 throw new IllegalArgumentException(
-                        "buckets must not be fewer than partitions, %s, but there were %s"
+                        "the number of buckets must be at least partitions, %s; got %s"
                                 .formatted(partitions, each.count()));
             }
             if (each.replicas() >= hosts) {
                 throw new IllegalArgumentException(
-                        "the replicas of a bucket must be fewer than nodes, %s, but were %s"
+                        "the number of replicas of a bucket must be less than nodes, %s; got %s"
                                 .formatted(hosts, each.replicas()));
             }
         });

@@ -10,15 +10,16 @@ import java.util.Optional;
 /// Workers of a partition that do operations and nothing else, beside all other work of the node.
 @Shorthand("count")
 public record Workers(
-        @Setting("how many operations each partition does at once") int count,
-        @Setting("how many more may wait; any number if left out") Optional<Integer> queue,
+        @Setting("the number of operations that each shard serves concurrently") int count,
+        @Setting("the maximum number of waiting operations; default: unlimited")
+                Optional<Integer> queue,
         @Setting(
-                        value = "whether operations of clients that have timed out are dropped",
+                        value = "whether an operation is dropped if its client has timed out",
                         byDefault = "false")
                 boolean dropExpired,
         @Setting(
-                        "operations are refused while the next one has waited for longer; none are"
-                                + " if left out")
+                        "load shedding: new operations are refused while the next queued operation"
+                                + " has waited longer than this; default: no shedding")
                 Optional<Duration> shedAfter) {
 
     public Workers {

@@ -12,27 +12,28 @@ import java.util.Map;
 
 /// Who has to join again when a partition comes back, because it depends on it.
 public record DependencySettings(
-        @Setting("for each partition that depends on others, on which")
+        @Setting("maps each dependent shard to the shards that it depends on")
                 Map<PartitionId, List<PartitionId>> of,
         @Setting(
                         value =
-                                "how many levels join again, that of the partition which came back"
-                                        + " being the first",
+                                "how many levels of dependencies rejoin; the shard that returned is"
+                                        + " level 1",
                         byDefault = "10")
                 int depth,
         @Setting(
-                        value = "how soon after a partition was asked it may be asked again",
+                        value = "the minimum time between two rejoin requests to the same shard",
                         byDefault = "1s")
                 Duration cooldown,
         @Setting(
-                        value = "how long it may take to join before that is a sync failure",
+                        value = "how long a rejoin may take before it counts as a sync failure",
                         byDefault = "30s")
                 Duration rejoin)
         implements Part {
 
     public DependencySettings {
         if (of.isEmpty()) {
-            throw new IllegalArgumentException("of must name partitions and what they depend on");
+            throw new IllegalArgumentException(
+                    "of must name at least one shard and its dependencies");
         }
         Require.atLeast(1, "depth", depth);
         Require.notNegative("cooldown", cooldown);

@@ -14,23 +14,25 @@ import java.time.Duration;
 /// failure detector_, DSN 2002; defaults as in a [ZooKeeper with that
 /// detector](https://github.com/ivankelly/zookeeper/blob/5d7473495fa685869dc7fffccfad591dff5097cd/src/java/main/org/apache/zookeeper/common/fd/BertierFailureDetector.java).
 @Definition(
-        "as with `nfd-e`, with a margin that is learnt: `errors` times the mean error of what was"
-                + " expected, and a `step` more after each mistake")
+        "like `nfd-e`, but with an adaptive margin: `errors` times the mean prediction error, plus"
+                + " one `step` for each false suspicion")
 public record Bertier(
         @Setting(
-                        value = "how much the last heartbeat counts for the margin, in (0, 1]",
+                        value = "the weight of the latest heartbeat in the margin, in (0, 1]",
                         byDefault = "0.1")
                 double weight,
         @Setting(
-                        value = "how many mean errors a heartbeat may be later than expected",
+                        value =
+                                "how late a heartbeat may be, as a multiple of the mean prediction"
+                                        + " error",
                         byDefault = "4")
                 double errors,
-        @Setting(value = "from how many heartbeats it expects the next", byDefault = "1000")
+        @Setting(
+                        value = "the number of recent heartbeats used to predict the next arrival",
+                        byDefault = "1000")
                 int window,
         @Setting(
-                        value =
-                                "how much longer it waits for heartbeats after each false"
-                                        + " suspicion",
+                        value = "the time added to the margin after each false suspicion",
                         byDefault = "500ms")
                 Duration step,
         @Unwrapped Listening listening)
@@ -40,10 +42,10 @@ public record Bertier(
         Require.atLeast(1, "window", window);
         Require.notNegative("step", step);
         if (!(weight > 0 && weight <= 1)) {
-            throw new IllegalArgumentException("weight must be in (0, 1], but was " + weight);
+            throw new IllegalArgumentException("weight must be in (0, 1]; got " + weight);
         }
         if (!(errors >= 0 && errors <= 1000)) {
-            throw new IllegalArgumentException("errors must be in [0, 1000], but was " + errors);
+            throw new IllegalArgumentException("errors must be in [0, 1000]; got " + errors);
         }
     }
 

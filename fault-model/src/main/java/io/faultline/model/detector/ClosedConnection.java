@@ -5,10 +5,11 @@ import io.faultline.model.Definition;
 /// What those who ask a partition make of it that its process is gone and its machine has closed
 /// the connections.
 public enum ClosedConnection {
-    @Definition("nothing follows")
+    @Definition("the watcher does not notice")
     UNNOTICED,
-    @Definition("it is asked at once, and the time for its answer begins")
+    @Definition("the shard is probed immediately, which starts the response timeout")
     ASKED,
-    @Definition("its machine refuses each question at once, which counts as one without an answer")
+    @Definition(
+            "the shard's machine refuses each probe immediately, which counts as a missed probe")
     REFUSED
 }

@@ -8,10 +8,11 @@ import io.faultline.model.Setting;
 /// Until a coin says so, which the member tosses after each message.
 ///
 /// Source: Demers et al., _Epidemic algorithms for replicated database maintenance_, PODC 1987.
-@Definition("until a coin says so, which the member tosses after each message")
+@Definition(
+        "the member forwards an update until a random coin toss, made after each message, stops it")
 public record Coin(
         @Setting(
-                        value = "the probability that a member stops passing an update on",
+                        value = "the probability that a member stops forwarding an update",
                         byDefault = "25%")
                 Probability loss)
         implements Interest {

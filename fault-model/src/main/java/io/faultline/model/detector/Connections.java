@@ -14,39 +14,44 @@ import java.util.List;
 /// leaves all other silence to another detector: that of machines that are gone, of pauses and of
 /// the network.
 @Definition(
-        "a partition whose process is gone has failed as soon as that is known, since its machine"
-            + " closes the connections. `silence` is the detector for all else: machines that are"
-            + " gone, pauses, the network")
+        "a shard whose process dies is declared failed as soon as its closed connections are"
+            + " noticed. The `silence` detector covers everything else: dead machines, pauses and"
+            + " network faults")
 public record Connections(
         @Setting(
-                        value = "the detector for partitions whose connections are not closed",
+                        value = "the detector for shards whose connections have not been closed",
                         byDefault = "heartbeat-timeout")
                 FailureDetector silence,
         @Setting(
                         value =
-                                "what a partition is then: failed, or only suspected until that has"
-                                        + " stood for as long as after silence",
+                                "the effect of closed connections: the shard is declared failed, or"
+                                        + " only suspected until the usual confirmation time has"
+                                        + " passed",
                         byDefault = "failed")
                 Verdict verdict,
         @Setting(
-                        value = "how long others try to open another connection before that",
+                        value =
+                                "how long the other nodes try to reconnect before `verdict`"
+                                        + " applies",
                         byDefault = "0ms")
                 Distribution after)
         implements FailureDetector {
 
     /// What follows from closed connections.
     public enum Verdict {
-        @Definition("it has failed")
+        @Definition("the shard is declared failed")
         FAILED,
-        @Definition("it is suspected, and has failed when that has stood for `confirm`")
+        @Definition(
+                "the shard is suspected, and declared failed once the suspicion has lasted for"
+                        + " `confirm`")
         SUSPECTED
     }
 
     public Connections {
         if (verdict == Verdict.SUSPECTED && !(silence instanceof HeartbeatDetector)) {
             throw new IllegalArgumentException(
-                    "verdict can be suspected only where silence is a detector of heartbeats or"
-                            + " questions; gossip, swim and views have members that judge");
+                    "verdict: suspected requires silence to be a heartbeat or probe detector; with"
+                            + " gossip, swim and views, the members make that decision");
         }
     }
 

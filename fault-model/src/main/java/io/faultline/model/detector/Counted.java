@@ -7,11 +7,13 @@ import io.faultline.model.Setting;
 
 /// Until it has told so many.
 @Definition(
-        "until the member has told it to `factor` others for each power of ten of the number of"
-                + " members")
+        "the member forwards an update to `factor` others for each power of ten in the member"
+                + " count")
 public record Counted(
         @Setting(
-                        value = "how many are told, for each power of ten of the number of members",
+                        value =
+                                "the number of members to notify, for each power of ten in the"
+                                        + " member count",
                         byDefault = "4")
                 int factor)
         implements Interest {

@@ -18,27 +18,29 @@ import java.util.List;
 /// Source: van Renesse, Minsky & Hayden, _A gossip-style failure detection service_, Middleware
 /// 1998.
 @Definition(
-        "heartbeats go from node to node, and `silence` is the detector that judges when no new one"
-                + " is heard")
+        "heartbeats spread from node to node by gossip; the `silence` detector decides when a shard"
+                + " has been silent for too long")
 public record Gossip(
-        @Setting(value = "how many others a member tells in each period", byDefault = "1")
+        @Setting(
+                        value = "the number of members that each member gossips to per period",
+                        byDefault = "1")
                 int fanOut,
         @Setting(
                         value =
-                                "whether it only tells them what it has heard (`push`), or hears"
-                                        + " from them as well (`push-pull`)",
+                                "whether a member only sends its state (`push`) or also receives"
+                                        + " the other member's state (`push-pull`)",
                         byDefault = "push-pull")
                 GossipStyle exchange,
         @Setting(
                         value =
-                                "the detector that judges for how long nothing new was heard of a"
-                                        + " partition; its `heartbeat` is the period",
+                                "the detector that evaluates the time since a shard's last new"
+                                        + " heartbeat; its `heartbeat` is the gossip period",
                         byDefault = "phi-accrual")
                 HeartbeatDetector silence,
         @Setting(
                         value =
-                                "who the members are: `nodes`, or `partitions` where several share"
-                                        + " a node and look after each other all the same",
+                                "the unit of membership: `nodes`, or `partitions` if shards that"
+                                        + " share a node also monitor each other",
                         byDefault = "nodes")
                 Members members)
         implements FailureDetector {
@@ -49,9 +51,9 @@ public record Gossip(
         Require.atLeast(1, "fanOut", fanOut);
         if (silence instanceof Probe || silence.countsHeartbeats()) {
             throw new IllegalArgumentException(
-                    "silence must be a detector that goes by when it heard something, such as"
-                        + " heartbeat-timeout or phi-accrual; members do not ask, and do not say"
-                        + " when a heartbeat was due");
+                    "silence must be a detector that uses only arrival times, such as"
+                        + " heartbeat-timeout or phi-accrual; gossip sends no probes and does not"
+                        + " report when a heartbeat was due");
         }
     }
 
@@ -104,9 +106,9 @@ public record Gossip(
 
     /// What one member of [Gossip] gets for telling another.
     public enum GossipStyle {
-        @Definition("a member tells the other what it has heard of")
+        @Definition("a member sends its state to the other member")
         PUSH,
-        @Definition("both tell each other what is newer, in three messages")
+        @Definition("both members exchange their newer entries, in three messages")
         PUSH_PULL
     }
 }

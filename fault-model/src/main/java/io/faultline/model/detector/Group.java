@@ -61,6 +61,6 @@ final class Group {
                 return seats.get(member).partitions().getFirst();
             }
         }
-        throw new IllegalStateException("a group without partitions has no messages");
+        throw new IllegalStateException("a group without shards has no messages");
     }
 }

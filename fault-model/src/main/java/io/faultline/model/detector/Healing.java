@@ -5,9 +5,9 @@ import io.faultline.model.Definition;
 /// What makes a failed partition healthy again, besides an operator.
 public enum Healing {
     @Definition(
-            "a completed recovery. Heartbeats of a failed partition are counted and change nothing,"
-                + " which fences off a partition that comes back in the middle of its own recovery")
+            "only a completed recovery. Heartbeats from a failed shard are counted but have no"
+                    + " effect, which fences a shard that returns during its own recovery")
     BY_RECOVERY,
-    @Definition("a completed recovery, or the first check that finds it alive")
+    @Definition("a completed recovery, or the first check that finds the shard alive")
     BY_HEARTBEAT
 }

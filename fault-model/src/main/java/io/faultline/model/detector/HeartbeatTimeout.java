@@ -15,20 +15,22 @@ import java.time.Duration;
 /// Both comparisons are strict, and are made at the checks, which lie at multiples of their period
 /// from the start of the run. Being registered counts as a heartbeat.
 @Definition(
-        "a partition is suspected after more than `suspect` of silence, and has failed after more"
-                + " than `failure`")
+        "a shard is suspected when it is silent for longer than `suspect`, and declared failed when"
+                + " it is silent for longer than `failure`")
 public record HeartbeatTimeout(
-        @Setting(
-                        value = "the period at which every partition sends heartbeats",
-                        byDefault = "500ms")
+        @Setting(value = "the interval between each shard's heartbeats", byDefault = "500ms")
                 Duration heartbeat,
-        @Setting(value = "silence beyond this is suspicious", byDefault = "2s") Duration suspect,
-        @Setting(value = "silence beyond this is a failure", byDefault = "5s") Duration failure,
-        @Setting(value = "the period at which silence is measured", byDefault = "100ms")
-                Duration check,
         @Setting(
-                        value = "which actors listen to the heartbeats of a partition",
-                        byDefault = "coordinator")
+                        value = "a shard that is silent for longer than this is suspected",
+                        byDefault = "2s")
+                Duration suspect,
+        @Setting(
+                        value = "a shard that is silent for longer than this is declared failed",
+                        byDefault = "5s")
+                Duration failure,
+        @Setting(value = "the interval between checks for silence", byDefault = "100ms")
+                Duration check,
+        @Setting(value = "which actors monitor a shard's heartbeats", byDefault = "coordinator")
                 Watch watch)
         implements HeartbeatDetector {
 
@@ -37,7 +39,7 @@ public record HeartbeatTimeout(
         Require.positive("check", check);
         if (heartbeat.compareTo(suspect) >= 0 || suspect.compareTo(failure) > 0) {
             throw new IllegalArgumentException(
-                    "heartbeat < suspect <= failure must hold, but they are "
+                    "heartbeat < suspect <= failure must hold; got "
                             + SimTime.format(heartbeat.toNanos())
                             + ", "
                             + SimTime.format(suspect.toNanos())

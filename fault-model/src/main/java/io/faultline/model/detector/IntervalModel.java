@@ -8,11 +8,13 @@ import java.util.function.DoubleUnaryOperator;
 
 /// How the intervals between heartbeats are taken to be distributed.
 public enum IntervalModel {
-    @Definition("the sum of many small influences")
+    @Definition("a normal distribution: the sum of many small influences")
     NORMAL,
-    @Definition("independent events, as if heartbeats came at any time")
+    @Definition(
+            "an exponential distribution: heartbeats are independent events that can arrive at any"
+                    + " time")
     EXPONENTIAL,
-    @Definition("the normal distribution, nearly: its approximation by a logistic function")
+    @Definition("a logistic approximation of the normal distribution")
     LOGISTIC;
 
     /// A suspicion beyond which there is nothing to reckon with.

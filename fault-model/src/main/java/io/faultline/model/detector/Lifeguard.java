@@ -13,16 +13,20 @@ import io.faultline.model.Setting;
 public record Lifeguard(
         @Setting(
                         value =
-                                "how many levels of health a member knows of itself: on the worst,"
-                                        + " it waits for an answer so many times as long",
+                                "the number of local health levels; at the worst level, a member"
+                                        + " multiplies its wait for a response by this number",
                         byDefault = "8")
                 int health,
-        @Setting(value = "how many times as long a suspicion of one member stands", byDefault = "6")
+        @Setting(
+                        value =
+                                "the factor by which a suspicion lasts longer if only one member"
+                                        + " holds it",
+                        byDefault = "6")
                 int longest,
         @Setting(
                         value =
-                                "whether a question to a suspected member begins with the"
-                                        + " suspicion",
+                                "whether a probe to a suspected member tells it about the suspicion"
+                                        + " first",
                         byDefault = "true")
                 boolean buddy) {
 

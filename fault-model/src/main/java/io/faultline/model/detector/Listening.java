@@ -9,19 +9,21 @@ import java.time.Duration;
 
 /// The settings that detectors of heartbeats share.
 public record Listening(
-        @Setting(value = "the period at which every partition sends heartbeats", byDefault = "1s")
+        @Setting(value = "the interval between each shard's heartbeats", byDefault = "1s")
                 Duration heartbeat,
-        @Setting(value = "how long suspicion must stand to become a failure", byDefault = "0ms")
+        @Setting(
+                        value =
+                                "how long a suspicion must last before the shard is declared"
+                                        + " failed",
+                        byDefault = "0ms")
                 Duration confirm,
         @Setting(
                         value =
-                                "the period at which silence is looked at; with 0, at the exact"
-                                        + " time",
+                                "the interval between checks for silence; with 0, silence is"
+                                        + " detected at the exact time",
                         byDefault = "0ms")
                 Duration check,
-        @Setting(
-                        value = "which actors listen to the heartbeats of a partition",
-                        byDefault = "coordinator")
+        @Setting(value = "which actors monitor a shard's heartbeats", byDefault = "coordinator")
                 Watch watch) {
 
     public Listening {

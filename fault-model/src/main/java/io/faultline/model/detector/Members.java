@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 
 /// Who the members of a group are that look after each other.
 public enum Members {
-    @Definition("each node has one member, which speaks for all partitions there")
+    @Definition("each node has one member, which represents all shards on that node")
     NODES,
-    @Definition("each partition has a member of its own, also where several share a node")
+    @Definition("each shard has its own member, even if several shards share a node")
     PARTITIONS;
 
     /// The group of a system.

@@ -18,14 +18,15 @@ import java.util.Optional;
 ///
 /// Several that come in one period count once.
 @Definition(
-        "it is suspected when `misses` heartbeats are due and have not come: in a row, or of the"
-            + " last `window` ones. Where they come unevenly, a miss counts somewhat later, by a"
-            + " period at most")
+        "a shard is suspected after `misses` missed heartbeats, either consecutive or among the"
+            + " last `window`. If heartbeats arrive irregularly, a miss may be counted up to one"
+            + " period late")
 public record MissedHeartbeats(
-        @Setting(value = "so many missing heartbeats are suspicious", byDefault = "3") int misses,
+        @Setting(value = "the number of missed heartbeats that raises suspicion", byDefault = "3")
+                int misses,
         @Setting(
-                        "of how many heartbeats, the one that is due included; if left out, they"
-                                + " are in a row")
+                        "the number of recent heartbeats in which misses are counted, including the"
+                                + " one now due; default: misses must be consecutive")
                 Optional<Integer> window,
         @Unwrapped Listening listening)
         implements SettledDetector {

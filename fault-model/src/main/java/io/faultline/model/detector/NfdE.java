@@ -13,12 +13,16 @@ import java.time.Duration;
 /// Source: NFD-E of Chen, Toueg & Aguilera, _On the quality of service of failure detectors_, IEEE
 /// Transactions on Computers 51(5), 2002.
 @Definition(
-        "it is suspected when a heartbeat is later than expected by `margin`. When it is expected"
-                + " follows from when the last `window` ones came")
+        "a shard is suspected when a heartbeat is `margin` later than its expected arrival, which"
+                + " is estimated from the last `window` arrivals")
 public record NfdE(
-        @Setting(value = "how much later than expected a heartbeat may come", byDefault = "2500ms")
+        @Setting(
+                        value = "how much later than expected a heartbeat may arrive",
+                        byDefault = "2500ms")
                 Duration margin,
-        @Setting(value = "from how many heartbeats it expects the next", byDefault = "1000")
+        @Setting(
+                        value = "the number of recent heartbeats used to predict the next arrival",
+                        byDefault = "1000")
                 int window,
         @Unwrapped Listening listening)
         implements SettledDetector {

@@ -14,10 +14,10 @@ import java.time.Duration;
 /// that was late does not delay it. Source: NFD-S of Chen, Toueg & Aguilera, _On the quality of
 /// service of failure detectors_, IEEE Transactions on Computers 51(5), 2002.
 @Definition(
-        "it is suspected when the heartbeat has not come that was due `shift` ago. Clocks must"
-                + " agree")
+        "a shard is suspected when a heartbeat has not arrived `shift` after it was due. Requires"
+                + " synchronised clocks")
 public record NfdS(
-        @Setting(value = "how late a heartbeat may come", byDefault = "2500ms") Duration shift,
+        @Setting(value = "how late a heartbeat may arrive", byDefault = "2500ms") Duration shift,
         @Unwrapped Listening listening)
         implements SettledDetector {
 

@@ -4,8 +4,8 @@ import io.faultline.model.Definition;
 
 /// From when on a detector waits before it asks again.
 public enum Pace {
-    @Definition("from the question on, so it asks at regular times")
+    @Definition("the interval starts when a probe is sent, so probes are evenly spaced")
     AFTER_QUESTION,
-    @Definition("from the answer on, or from the end of the time for it")
+    @Definition("the interval starts when the response arrives or times out")
     AFTER_ANSWER
 }

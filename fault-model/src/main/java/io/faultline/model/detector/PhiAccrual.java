@@ -15,31 +15,31 @@ import java.util.Optional;
 /// long as there are no intervals, it goes by two that are a quarter shorter and longer than the
 /// period of heartbeats.
 @Definition(
-        "it is suspected when its silence has become too unlikely by the last `window` intervals"
-                + " between its heartbeats: one still longer has a chance of 10 to the power of"
-                + " −`threshold`")
+        "a shard is suspected when the probability of so long a silence, estimated from the last"
+                + " `window` heartbeat intervals, falls to 10 to the power of −`threshold`")
 public record PhiAccrual(
         @Setting(
                         value =
-                                "phi above this is suspicious: 8 is one false suspicion in 10⁸"
-                                        + " heartbeats, if the model is right",
+                                "the value of phi above which a shard is suspected: 8 means one"
+                                        + " false suspicion per 10⁸ heartbeats, if the model is"
+                                        + " accurate",
                         byDefault = "8")
                 double threshold,
-        @Setting(
-                        value = "how the intervals between heartbeats are distributed",
-                        byDefault = "normal")
+        @Setting(value = "the assumed distribution of heartbeat intervals", byDefault = "normal")
                 IntervalModel model,
-        @Setting(value = "of how many intervals it learns", byDefault = "1000") int window,
         @Setting(
-                        value =
-                                "the least standard deviation that it reckons with; of no account"
-                                        + " if the model is exponential",
+                        value = "the number of recent intervals used to estimate the distribution",
+                        byDefault = "1000")
+                int window,
+        @Setting(
+                        value = "the minimum standard deviation; ignored by the exponential model",
                         byDefault = "100ms")
                 Duration deviation,
-        @Setting(value = "added to the mean interval, for pauses", byDefault = "3s") Duration pause,
+        @Setting(value = "added to the mean interval to tolerate pauses", byDefault = "3s")
+                Duration pause,
         @Setting(
-                        "the longest interval that it learns from; if left out, it learns from"
-                                + " those that raised no suspicion")
+                        "the longest interval included in the estimate; default: all intervals that"
+                                + " raised no suspicion are included")
                 Optional<Duration> longest,
         @Unwrapped Listening listening)
         implements SettledDetector {
@@ -55,7 +55,7 @@ public record PhiAccrual(
             throw new IllegalArgumentException(
                     "threshold must be greater than 0 and at most "
                             + (int) IntervalModel.MOST
-                            + ", but was "
+                            + "; got "
                             + threshold);
         }
     }

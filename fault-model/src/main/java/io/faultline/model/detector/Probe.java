@@ -16,43 +16,49 @@ import java.util.Optional;
 ///
 /// If it gets no answer, it can have others ask as well: where only the way between two nodes is
 /// cut, they get through.
-@Definition("it is asked, and suspected when it has not answered `misses` questions in a row")
+@Definition("a shard is probed, and suspected after `misses` consecutive probes without a response")
 public record Probe(
-        @Setting(value = "how long it waits before it asks again", byDefault = "1s")
-                Duration heartbeat,
-        @Setting(value = "from when on it waits", byDefault = "after-question") Pace pace,
-        @Setting(value = "how long it waits for an answer", byDefault = "500ms") Duration timeout,
+        @Setting(value = "the interval between probes", byDefault = "1s") Duration heartbeat,
+        @Setting(value = "when the interval to the next probe starts", byDefault = "after-question")
+                Pace pace,
+        @Setting(value = "how long a watcher waits for a response", byDefault = "500ms")
+                Duration timeout,
         @Setting(
-                        value = "so many questions in a row without an answer are suspicious",
+                        value = "the number of consecutive unanswered probes that raises suspicion",
                         byDefault = "3")
                 int misses,
         @Setting(
                         value =
-                                "how many partitions ask as well when the time for the answer is"
-                                        + " over; there is as much time again for that",
+                                "the number of shards that send indirect probes after a timeout;"
+                                        + " they have one more `timeout` to get a response",
                         byDefault = "0")
                 int helpers,
-        @Setting(value = "how long suspicion must stand to become a failure", byDefault = "0ms")
-                Duration confirm,
-        @Setting(value = "which actors ask", byDefault = "coordinator") Watch watch,
-        @Setting("what it asks besides; nothing if left out") Optional<Sampling> sampling,
         @Setting(
                         value =
-                                "the period at which it looks whether a question or an answer is"
-                                        + " due; with 0, at the exact time",
+                                "how long a suspicion must last before the shard is declared"
+                                        + " failed",
+                        byDefault = "0ms")
+                Duration confirm,
+        @Setting(value = "which actors send probes", byDefault = "coordinator") Watch watch,
+        @Setting("additional probes to randomly sampled shards; default: none")
+                Optional<Sampling> sampling,
+        @Setting(
+                        value =
+                                "the interval between checks for due probes and overdue responses;"
+                                        + " with 0, both are handled at the exact time",
                         byDefault = "0ms")
                 Duration check,
         @Setting(
                         value =
-                                "what follows if only the process is gone, so that its machine"
-                                        + " closes the connections",
+                                "what happens if only the process dies, so that its machine closes"
+                                        + " the connections",
                         byDefault = "unnoticed")
                 ClosedConnection closed,
         @Setting(
                         value =
-                                "whether another partition asks the last of these questions, and"
-                                        + " accuses it as well if it gets no answer in twice the"
-                                        + " time",
+                                "whether another shard sends the last of the `misses` probes, and"
+                                    + " also accuses the target if it gets no response within twice"
+                                    + " the timeout",
                         byDefault = "false")
                 boolean secondOpinion)
         implements HeartbeatDetector {
@@ -66,14 +72,13 @@ public record Probe(
         Require.notNegative("check", check);
         if (secondOpinion && helpers > 0) {
             throw new IllegalArgumentException(
-                    "either helpers ask after each question, or another partition asks the last"
-                            + " one: helpers must be 0, or secondOpinion false");
+                    "helpers must be 0 if secondOpinion is true: use either indirect probes after"
+                            + " every miss or a second opinion on the last one");
         }
         if (pace == Pace.AFTER_QUESTION && patience(timeout, helpers).compareTo(heartbeat) > 0) {
             throw new IllegalArgumentException(
-                    "the time for answers must be over before it asks again: heartbeat must be at"
-                            + " least timeout, or twice that with helpers; or pace must be"
-                            + " after-answer");
+                    "heartbeat must be at least timeout (twice that with helpers) unless pace is"
+                        + " after-answer, so that a probe times out before the next one is sent");
         }
     }
 

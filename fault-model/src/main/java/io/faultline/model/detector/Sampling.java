@@ -8,12 +8,17 @@ import java.time.Duration;
 /// Questions besides those that are due: of some partitions that chance chooses, the one is asked
 /// whose last answer is the oldest.
 public record Sampling(
-        @Setting(value = "the period of these questions", byDefault = "1s") Duration every,
-        @Setting(value = "among how many it chooses", byDefault = "5") int among,
+        @Setting(value = "the interval between sampling probes", byDefault = "1s") Duration every,
         @Setting(
                         value =
-                                "how many replicas each partition has which are asked in the same"
-                                        + " way, and so take their share",
+                                "the number of shards sampled at random; the one with the oldest"
+                                        + " response is probed",
+                        byDefault = "5")
+                int among,
+        @Setting(
+                        value =
+                                "the number of replicas per shard that are sampled in the same way,"
+                                        + " and so receive some of the probes",
                         byDefault = "0")
                 int replicas) {
 

@@ -13,25 +13,30 @@ import java.time.Duration;
 ///
 /// Sessions are prolonged by every heartbeat, and anew when the one who holds them has started
 /// again. So do ZooKeeper and those who keep leases in it.
-@Definition("it is suspected at the first tick after `timeout` of silence")
+@Definition("a shard is suspected at the first tick after it has been silent for `timeout`")
 public record Session(
-        @Setting(value = "the period at which every partition sends heartbeats", byDefault = "2s")
+        @Setting(value = "the interval between each shard's heartbeats", byDefault = "2s")
                 Duration heartbeat,
         @Setting(
-                        value = "the silence after which a session ends at the next tick",
+                        value =
+                                "how long a shard may be silent before its session expires at the"
+                                        + " next tick",
                         byDefault = "6s")
                 Duration timeout,
-        @Setting(value = "the time from one tick to the next", byDefault = "2s") Duration tick,
-        @Setting(value = "how long suspicion must stand to become a failure", byDefault = "0ms")
-                Duration confirm,
+        @Setting(value = "the interval between ticks", byDefault = "2s") Duration tick,
         @Setting(
-                        value = "which actors listen to the heartbeats of a partition",
-                        byDefault = "coordinator")
+                        value =
+                                "how long a suspicion must last before the shard is declared"
+                                        + " failed",
+                        byDefault = "0ms")
+                Duration confirm,
+        @Setting(value = "which actors monitor a shard's heartbeats", byDefault = "coordinator")
                 Watch watch,
         @Setting(
                         value =
-                                "how often a server in between passes on which partitions gave a"
-                                        + " sign of life; with 0, heartbeats count when they come",
+                                "the interval at which an intermediate server reports the shards"
+                                        + " that it has heard from; with 0, heartbeats count on"
+                                        + " arrival",
                         byDefault = "0ms")
                 Duration relay)
         implements HeartbeatDetector {

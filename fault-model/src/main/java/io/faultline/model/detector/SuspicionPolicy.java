@@ -5,11 +5,11 @@ import io.faultline.model.Definition;
 /// How reports of failed barriers and synchronisations turn into a failure.
 public enum SuspicionPolicy {
     @Definition(
-            "the first report raises suspicion, the second one makes it a failure; no clock is"
-                    + " involved")
+            "the first report raises suspicion and the second declares the shard failed, regardless"
+                    + " of timing")
     COUNTING,
     @Definition(
-            "`strikes` reports of one kind in a row raise suspicion. It becomes a failure when it"
-                    + " has stood for `confirm`")
+            "`strikes` consecutive reports of the same kind raise suspicion. The shard is declared"
+                    + " failed once the suspicion has lasted for `confirm`")
     CONFIRMING
 }

@@ -9,29 +9,34 @@ import java.util.Optional;
 
 /// When reports against a partition make it suspected, and when suspicion makes it failed.
 public record SuspicionSettings(
-        @Setting(value = "how reports turn into a failure", byDefault = "confirming")
+        @Setting(value = "how reports lead to a declared failure", byDefault = "confirming")
                 SuspicionPolicy policy,
         @Setting(
                         value =
-                                "how many reports of one kind in a row raise suspicion"
-                                        + " (confirming)",
+                                "the number of consecutive reports of the same kind that raises"
+                                        + " suspicion (`confirming` only)",
                         byDefault = "2")
                 int strikes,
-        @Setting(value = "how long suspicion must stand (confirming)", byDefault = "5s")
+        @Setting(
+                        value =
+                                "how long a suspicion must last before the shard is declared failed"
+                                        + " (`confirming` only)",
+                        byDefault = "5s")
                 Duration confirm,
         @Setting(
                         value =
-                                "the period at which standing suspicion is looked at; with 0 it"
-                                        + " turns into a failure at the exact time",
+                                "the interval between checks of open suspicions; with 0, a shard is"
+                                        + " declared failed at the exact time",
                         byDefault = "0ms")
                 Duration poll,
         @Setting(
-                        value = "what makes a failed partition healthy again, besides an operator",
+                        value = "what makes a failed shard healthy again, apart from an operator",
                         byDefault = "by-recovery")
                 Healing healing,
         @Setting(
-                        "how a watcher distrusts itself after a pause of its own; if left out, it"
-                                + " suspects whom it has not heard meanwhile")
+                        "suppresses suspicion after the watcher itself was paused; default: the"
+                            + " watcher suspects the shards that it did not hear from during its"
+                            + " pause")
                 Optional<OwnPause> ownPause) {
 
     public SuspicionSettings {

@@ -19,50 +19,59 @@ import java.util.Optional;
 ///
 /// Source: Das, Gupta & Motivala, _SWIM: scalable weakly-consistent infection-style process group
 /// membership protocol_, DSN 2002.
-@Definition("nodes ask each other in turn, and pass on what they find")
+@Definition("SWIM: nodes probe each other in turn and gossip the results")
 public record Swim(
-        @Setting(value = "the period at which every member asks another one", byDefault = "1s")
+        @Setting(
+                        value =
+                                "the protocol period: each member probes one other member per"
+                                        + " period",
+                        byDefault = "1s")
                 Duration heartbeat,
-        @Setting(value = "how long it waits for a direct answer", byDefault = "500ms")
+        @Setting(value = "how long a member waits for a direct response", byDefault = "500ms")
                 Duration timeout,
         @Setting(
-                        value = "how many others ask as well from then until the period is over",
+                        value =
+                                "the number of members that send indirect probes from the timeout"
+                                        + " until the end of the period",
                         byDefault = "3")
                 int helpers,
-        @Setting(value = "in which order a member asks the others", byDefault = "shuffled")
+        @Setting(value = "the order in which a member probes the others", byDefault = "shuffled")
                 Order order,
         @Setting(
                         value =
-                                "for how many periods a suspicion stands, for each power of ten of"
-                                        + " the number of members; with 0 it is a failure at once",
+                                "how many periods a suspicion lasts, for each power of ten in the"
+                                        + " member count; with 0, a member is declared failed"
+                                        + " immediately",
                         byDefault = "4")
                 int suspicion,
         @Setting(
-                        "how members take into account that they may be slow themselves; if left"
-                                + " out, they do not")
+                        "the Lifeguard extensions, with which members allow for being slow"
+                                + " themselves; default: disabled")
                 Optional<Lifeguard> lifeguard,
         @Setting(
                         value =
-                                "the period at which members pass on what they have heard; with 0,"
-                                        + " only together with questions and answers",
+                                "the interval at which members gossip updates; with 0, updates are"
+                                        + " only piggybacked on probes and responses",
                         byDefault = "200ms")
                 Duration gossip,
-        @Setting(value = "to how many others they pass it on each time", byDefault = "3")
+        @Setting(
+                        value = "the number of members that each round of gossip is sent to",
+                        byDefault = "3")
                 int fanOut,
-        @Setting(value = "when a member stops passing an update on", byDefault = "counted")
+        @Setting(value = "when a member stops forwarding an update", byDefault = "counted")
                 Interest interest,
         @Setting(value = "the maximum number of updates in a message", byDefault = "10") int words,
         @Setting(
                         value =
-                                "the period at which a member compares all that it knows with"
-                                        + " another, one that is taken to be dead included; with 0,"
-                                        + " only when it has started again",
+                                "the interval at which a member synchronises its full state with"
+                                        + " another member, even one considered dead; with 0, only"
+                                        + " after a restart",
                         byDefault = "30s")
                 Duration sync,
         @Setting(
                         value =
-                                "who the members are: `nodes`, or `partitions` where several share"
-                                        + " a node and look after each other all the same",
+                                "the unit of membership: `nodes`, or `partitions` if shards that"
+                                        + " share a node also monitor each other",
                         byDefault = "nodes")
                 Members members)
         implements FailureDetector {
@@ -81,7 +90,7 @@ public record Swim(
         Require.notNegative("sync", sync);
         if (timeout.compareTo(heartbeat) >= 0) {
             throw new IllegalArgumentException(
-                    "timeout must be shorter than heartbeat, which leaves time for helpers");
+                    "timeout must be shorter than heartbeat, to leave time for helpers");
         }
     }
 

@@ -17,43 +17,49 @@ import java.util.Optional;
 /// others on several rings; whom they accuse can contradict, and is in the next view no longer
 /// unless it does.
 @Definition(
-        "nodes watch each other on several rings, and agree on views: an accused node is suspect,"
-                + " and a node that is no longer in the view has failed")
+        "nodes monitor each other on several rings and agree on membership views: an accused node"
+                + " is suspected, and a node removed from the view is declared failed")
 public record Views(
         @Setting(
                         value =
-                                "how many of those who watch a member may fail or lie; it is"
-                                        + " watched on twice as many rings and one more",
+                                "how many of a member's watchers may fail or lie; each member is"
+                                        + " watched on 2 × `tolerance` + 1 rings",
                         byDefault = "2")
                 int tolerance,
         @Setting(
                         value =
-                                "the period at which every member asks those whom it watches; with"
-                                        + " 0, only the script changes views",
+                                "the interval at which each member probes the members that it"
+                                        + " watches; with 0, only the script changes views",
                         byDefault = "100ms")
                 Duration round,
         @Setting(
-                        value = "after how many rounds in a row without an answer it accuses them",
+                        value =
+                                "the number of consecutive rounds without a response after which a"
+                                        + " watcher accuses a member",
                         byDefault = "1")
                 int misses,
         @Setting(
                         value =
-                                "for how many rounds an accusation stands before it has"
-                                        + " consequences",
+                                "the number of rounds in which an accusation can be rebutted before"
+                                        + " it takes effect",
                         byDefault = "2")
                 int rebuttal,
         @Setting(
-                        value = "every how many rounds members look whether the view has to change",
+                        value =
+                                "the number of rounds between checks of whether the view must"
+                                        + " change",
                         byDefault = "7")
                 int check,
-        @Setting(value = "how many rounds later the next view is there", byDefault = "3")
-                int finalise,
-        @Setting(value = "how many members decide about it", byDefault = "7") int committee,
         @Setting(
-                        "how many of those who watch a member must accuse it; if left out, one is"
-                                + " enough")
-                Optional<Cut> cut,
-        @Setting(value = "how old a view is that counts as stable", byDefault = "300ms")
+                        value =
+                                "the number of rounds from such a check until the new view is"
+                                        + " installed",
+                        byDefault = "3")
+                int finalise,
+        @Setting(value = "the number of members that vote on a view change", byDefault = "7")
+                int committee,
+        @Setting("how many of a member's watchers must accuse it; default: one") Optional<Cut> cut,
+        @Setting(value = "the age at which a view counts as stable", byDefault = "300ms")
                 Duration stability)
         implements FailureDetector {
 
@@ -70,14 +76,14 @@ public record Views(
         Require.notNegative("stability", stability);
         if (tolerance > MOST) {
             throw new IllegalArgumentException(
-                    "tolerance must be at most " + MOST + ", but was " + tolerance);
+                    "tolerance must be at most " + MOST + "; got " + tolerance);
         }
         int rings = 2 * tolerance + 1;
         if (cut.filter(it -> it.high() > rings).isPresent()) {
             throw new IllegalArgumentException(
                     "high must be at most the number of rings, "
                             + rings
-                            + ", but was "
+                            + "; got "
                             + cut.get().high());
         }
     }

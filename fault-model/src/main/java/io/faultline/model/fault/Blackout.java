@@ -48,7 +48,7 @@ non-sealed interface Blackout extends Fault {
     /// The names of the places, of which there is at least one.
     static List<String> named(String fault, List<String> places) {
         if (places.isEmpty()) {
-            throw new IllegalArgumentException(fault + " needs at least one name");
+            throw new IllegalArgumentException(fault + " must list at least one name");
         }
         return List.copyOf(places);
     }

@@ -12,20 +12,20 @@ import java.util.List;
 /// The network falls into two halves, and only a node between them, the bridge, talks to both.
 ///
 /// As in the nemesis of that name of Jepsen.
-@Definition("the network falls into two halves, and only the bridge reaches both")
+@Definition("the network splits into two halves, and only the bridge can reach both")
 @Impacts(Impact.LOSS)
 public record Bridge(
         @Setting(
-                        value = "the node that talks to both halves, or several of them",
+                        value = "the node or nodes that can reach both halves",
                         byDefault = "{ mode: one }")
                 Selector bridge,
         @Setting(
                         value =
-                                "the nodes of one half; all others are the other one. If left out,"
-                                        + " the first ones of the cluster, as many as the others",
+                                "the nodes of one half; the remaining nodes form the other half;"
+                                        + " default: the first half of the cluster's nodes",
                         byDefault = "[]")
                 Selector half,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 
@@ -33,7 +33,8 @@ public record Bridge(
 
     public Bridge {
         if (bridge.isEmpty()) {
-            throw new IllegalArgumentException("bridge needs a node that is the bridge");
+            throw new IllegalArgumentException(
+                    "bridge must name at least one node that connects the halves");
         }
     }
 

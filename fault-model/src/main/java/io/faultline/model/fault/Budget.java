@@ -14,26 +14,27 @@ import java.util.Optional;
 /// After the pod disruption budgets of Kubernetes, and the rule of TigerBeetle's simulator that no
 /// more replicas are down than the protocol promises to survive.
 public record Budget(
-        @Setting(
-                        "the maximum number of partitions that may be unavailable at once; any"
-                                + " number if left out")
+        @Setting("the maximum number of shards that may be unavailable at once; default: unlimited")
                 Optional<Integer> maxDead,
-        @Setting("which share of the partitions stays up at least; none if left out")
+        @Setting("the minimum fraction of shards that must stay up; default: no minimum")
                 Optional<Probability> minHealthy,
-        @Setting("the nodes whose partitions count; all that have some if left out")
+        @Setting(
+                        "the nodes whose shards count towards the budget; default: all nodes that"
+                                + " host shards")
                 Optional<Selector> scope) {
 
     public Budget {
         if (maxDead.isEmpty() && minHealthy.isEmpty()) {
-            throw new IllegalArgumentException("budget needs maxDead or minHealthy");
+            throw new IllegalArgumentException("budget must set maxDead or minHealthy");
         }
         if (maxDead.isPresent() && maxDead.get() < 1) {
             throw new IllegalArgumentException(
-                    "maxDead must be at least 1, since 0 forbids whatever takes partitions out");
+                    "maxDead must be at least 1, because 0 would forbid every fault that makes a"
+                            + " shard unavailable");
         }
         if (scope.isPresent() && scope.get().mode().isPresent()) {
             throw new IllegalArgumentException(
-                    "scope takes no mode, since nothing in it is left to chance");
+                    "scope must not have a mode, because its nodes are not chosen at random");
         }
     }
 

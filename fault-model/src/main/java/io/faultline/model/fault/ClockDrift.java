@@ -10,14 +10,14 @@ import io.faultline.model.cluster.Node;
 ///
 /// It takes effect when time is measured by such a clock, by a timer for example.
 @Definition(
-        "clocks run fast or slow, and so do the timers that use them. At the end they run at the"
-                + " right rate, but are not set")
+        "clocks, and the timers that use them, run fast or slow. When the fault ends, they return"
+                + " to the correct rate but keep their offset")
 @Impacts(Impact.CLOCK_RATE)
 public record ClockDrift(
         @Setting("the nodes whose clocks drift") Selector nodes,
         @Setting(
-                        "by how many millionths they are too fast, or too slow if negative: 1000 is"
-                                + " a millisecond in every second")
+                        "the drift in parts per million, positive for fast and negative for slow:"
+                                + " 1000 is 1 ms per second")
                 int ppm)
         implements Fault, NodeFault {
 
@@ -27,7 +27,7 @@ public record ClockDrift(
         nodes.neededBy("clock-drift");
         if (ppm == 0 || ppm < -MOST || ppm > MOST) {
             throw new IllegalArgumentException(
-                    "ppm lies between -" + MOST + " and " + MOST + " and is not 0, but was " + ppm);
+                    "ppm must be between -" + MOST + " and " + MOST + ", and not 0; got " + ppm);
         }
     }
 

@@ -14,12 +14,12 @@ import java.time.Duration;
 /// periods they are right to within what the steps make of it.
 ///
 /// A period has 16 steps of the same rate each, that of the sine wave in the middle of the step.
-@Definition("clocks run fast and slow in turn: a sine wave in steps of a sixteenth of a period")
+@Definition("clocks alternately run fast and slow, following a sine wave with 16 steps per period")
 @Impacts(Impact.CLOCK_RATE)
 public record ClockOscillation(
         @Setting("the nodes whose clocks oscillate") Selector nodes,
-        @Setting("by how many millionths they are too fast, and too slow, at most") int ppm,
-        @Setting("how long it takes until everything comes again") Duration period)
+        @Setting("the maximum drift in either direction, in parts per million") int ppm,
+        @Setting("the period of the oscillation") Duration period)
         implements Fault, NodeFault {
 
     private static final int MOST = 100_000;
@@ -29,10 +29,10 @@ public record ClockOscillation(
         nodes.neededBy("clock-oscillation");
         if (ppm < 1 || ppm > MOST) {
             throw new IllegalArgumentException(
-                    "ppm lies between 1 and " + MOST + ", but was " + ppm);
+                    "ppm must be between 1 and " + MOST + "; got " + ppm);
         }
         if (period.toNanos() < STEPS) {
-            throw new IllegalArgumentException("a period is at least " + STEPS + "ns long");
+            throw new IllegalArgumentException("period must be at least " + STEPS + "ns");
         }
     }
 

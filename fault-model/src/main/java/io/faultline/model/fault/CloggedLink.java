@@ -24,26 +24,24 @@ import java.util.Optional;
 /// Nodes whose link is clogged for the whole time, for every kind, are cut off from each other in
 /// truth; a link that is free now and then is a bad one, and no more.
 @Definition(
-        "messages pile up on links and arrive when the clog ends: at the end of the fault, or after"
-                + " `clog`. The link is then free for `free`, again and again")
+        "messages queue up on links and are delivered when the clog ends: at the end of the fault,"
+                + " or after `clog`. The link is then clear for `free`, and the cycle repeats")
 @Impacts(Impact.DELAY)
 public record CloggedLink(
-        @Setting("how long a clog lasts; until the end of the fault if left out")
+        @Setting("how long each clog lasts; default: until the fault ends")
                 Optional<Distribution> clog,
-        @Setting("how long a link is free before each clog; not at all if left out")
+        @Setting("how long a link is clear before each clog; default: never clear")
                 Optional<Distribution> free,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     public CloggedLink {
         if (clog.isPresent() != free.isPresent()) {
             throw new IllegalArgumentException(
-                    "clogged-link needs both clog and free, or neither of them");
+                    "clogged-link must set both clog and free, or neither");
         }
         if (clog.isPresent() && !(clog.get().mean() > 0)) {
             throw new IllegalArgumentException("clog must be longer than 0");

@@ -16,18 +16,18 @@ import java.util.stream.Collectors;
 /// Nodes lie about partitions, as if those were alive (Byzantine witnesses): they send heartbeats
 /// in their names, and say nothing if they find them silent.
 @Definition(
-        "nodes lie about partitions, as if those were alive: they send heartbeats in their names;"
-            + " with views, they accuse them of nothing and pass no accusation on; peers hear from"
-            + " them what others should say")
+        "nodes falsely report shards as alive by forging their heartbeats. With `views`, they"
+                + " neither accuse those shards nor forward accusations. With `peers`, they send"
+                + " messages on behalf of those peers")
 @Impacts({})
 public record CoverUp(
         @Setting("the nodes that lie") Selector nodes,
-        @Setting("the partitions that they cover up for") List<PartitionId> partitions)
+        @Setting("the shards that are falsely reported as alive") List<PartitionId> partitions)
         implements Fault {
 
     public CoverUp {
         if (nodes.isEmpty() || partitions.isEmpty()) {
-            throw new IllegalArgumentException("cover-up needs nodes and partitions");
+            throw new IllegalArgumentException("cover-up must set both nodes and partitions");
         }
     }
 

@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 /// it has one, they start again from scratch, unless another crash keeps them down. If it has none,
 /// an operator can start them, or a recovery where recoveries start nodes.
 @Definition(
-        "nodes stop at once and lose what they were doing. At the end of the fault they start"
-            + " again, unless another crash keeps them down. If it has no end, they stay down until"
-            + " an operator starts them, or a recovery that may")
+        "nodes stop immediately and lose their work in progress. They restart when the fault ends,"
+            + " unless another crash keeps them down. If the fault has no end, they stay down until"
+            + " an operator, or a recovery that is allowed to, restarts them")
 public record Crash(
-        @Setting("the partitions whose nodes crash") List<PartitionId> partitions,
-        @Setting(value = "nodes that crash", byDefault = "[]") Selector nodes)
+        @Setting("the shards whose nodes crash") List<PartitionId> partitions,
+        @Setting(value = "the nodes that crash", byDefault = "[]") Selector nodes)
         implements Fault, NodeFault {
 
     public Crash {
         if (partitions.isEmpty() && nodes.isEmpty()) {
-            throw new IllegalArgumentException("crash needs partitions or nodes");
+            throw new IllegalArgumentException("crash must set partitions or nodes");
         }
     }
 

@@ -8,10 +8,11 @@ import io.faultline.model.cluster.Node;
 
 /// The disks of nodes do not write what they should: whatever they write during the fault is
 /// corrupt. That is not noticed before it is to be read.
-@Definition("whatever disks write during the fault cannot be read, which shows when it is needed")
+@Definition(
+        "data written during the fault is corrupt; the corruption is discovered when the data is"
+                + " read")
 @Impacts({})
-public record DiskCorruption(
-        @Setting("the nodes whose disks write what cannot be read") Selector nodes)
+public record DiskCorruption(@Setting("the nodes whose disks corrupt writes") Selector nodes)
         implements Fault, NodeFault {
 
     public DiskCorruption {

@@ -8,7 +8,7 @@ import io.faultline.model.cluster.Node;
 
 /// The disks of nodes report errors: whatever they have to write or read during the fault fails.
 /// What they have written before stays.
-@Definition("whatever disks have to write or read during the fault fails")
+@Definition("all disk reads and writes fail during the fault")
 @Impacts({})
 public record DiskError(@Setting("the nodes whose disks report errors") Selector nodes)
         implements Fault, NodeFault {

@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Attempts to recover partitions fail at the end of a phase.
-@Definition("a number of attempts to recover each of the partitions fail at the end of a phase")
+@Definition("a given number of recovery attempts for each shard fail at the end of a phase")
 @Impacts(Impact.FAILED_RECOVERY)
 public record FailingRecovery(
-        @Setting("the partitions concerned; all if left out") List<PartitionId> partitions,
-        @Setting("how many attempts of each fail; all if left out") Optional<Integer> attempts,
-        @Setting(value = "the phase at whose end they fail", byDefault = "validating")
+        @Setting("the affected shards; default: all") List<PartitionId> partitions,
+        @Setting("the number of attempts that fail for each shard; default: all")
+                Optional<Integer> attempts,
+        @Setting(
+                        value = "the phase at the end of which the attempts fail",
+                        byDefault = "validating")
                 RecoveryPhase phase)
         implements Fault {
 

@@ -19,17 +19,18 @@ import java.util.stream.Stream;
 ///
 /// It takes effect with the first of its crashes that does. A budget is asked at each of them.
 /// Outages of no length are left out.
-@Definition("nodes crash and start again at recorded times; the outages may be in a file")
+@Definition("nodes crash and restart at recorded times; the outages can be read from a file")
 @Impacts({})
 public record FailureTrace(
-        @Table("file") @Setting("the nodes that were down, each from when until when")
+        @Table("file") @Setting("the outages, each with a node, a start time and an end time")
                 List<Outage> outages)
         implements Fault {
 
     public FailureTrace {
         outages = List.copyOf(outages);
         if (outages.isEmpty()) {
-            throw new IllegalArgumentException("failure-trace needs outages, or a file of them");
+            throw new IllegalArgumentException(
+                    "failure-trace must have outages, listed inline or in a file");
         }
     }
 

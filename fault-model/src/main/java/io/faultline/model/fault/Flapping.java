@@ -17,25 +17,25 @@ import java.util.function.Consumer;
 ///
 /// A budget is asked whenever a node would go down; it stays up for that time if the answer is no.
 @Definition(
-        "nodes go down and come up again and again, each at times of its own, by `crash`, `pause`"
-                + " or `isolation` from all others")
+        "nodes repeatedly go down and come back, each on its own schedule, by `crash`, `pause` or"
+                + " `isolation` from all other nodes")
 @Impacts(Impact.LOSS)
 public record Flapping(
-        @Setting("the nodes that go down and up") Selector nodes,
-        @Setting("how long they are down each time") Distribution down,
-        @Setting("how long they are up in between") Distribution up,
-        @Setting(value = "what happens to them each time", byDefault = "crash") By by)
+        @Setting("the nodes that flap") Selector nodes,
+        @Setting("how long a node is down in each cycle") Distribution down,
+        @Setting("how long a node is up in each cycle") Distribution up,
+        @Setting(value = "how a node is taken down", byDefault = "crash") By by)
         implements Fault, NodeFault {
 
     /// In which way a node goes down.
     public enum By {
         @Definition(
-                "the node stops at once, loses what it was doing, and starts from scratch when its"
-                        + " time is over")
+                "the node stops immediately, loses its work in progress, and restarts from scratch"
+                        + " after its downtime")
         CRASH,
-        @Definition("the node stands still, and goes on where it was")
+        @Definition("the node pauses, then resumes where it left off")
         PAUSE,
-        @Definition("the node works, but exchanges no messages with any other")
+        @Definition("the node keeps running, but cannot exchange messages with any other node")
         ISOLATION
     }
 

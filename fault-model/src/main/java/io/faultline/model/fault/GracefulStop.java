@@ -13,8 +13,8 @@ import java.util.List;
 /// start again from scratch, unless something else keeps them down; those which are not done by
 /// then stay up. A recovery or an operator starts them earlier.
 @Definition(
-        "nodes accept no more operations, finish their work, say goodbye to the coordinator and"
-                + " stop. At the end they start again")
+        "nodes stop accepting operations, finish their work, notify the coordinator and shut down."
+                + " They restart when the fault ends")
 @Impacts(Impact.STOP)
 public record GracefulStop(@Setting("the nodes that are stopped") Selector nodes)
         implements Fault, NodeFault {

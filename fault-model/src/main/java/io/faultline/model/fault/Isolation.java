@@ -11,19 +11,19 @@ import java.util.List;
 /// Some nodes are cut off from the rest, but not from each other. If only one direction is cut, the
 /// connection is half open: they still hear what the others say, or are still heard.
 @Definition(
-        "nodes cannot reach the rest, but reach each other. `direction` is `both`, `in` (messages"
-                + " to them are lost) or `out` (messages from them are lost)")
+        "the selected nodes can reach each other but not the rest of the cluster. `direction` is"
+            + " `both`, `in` (incoming messages are lost) or `out` (outgoing messages are lost)")
 @Impacts(Impact.LOSS)
 public record Isolation(
-        @Setting("the nodes that are cut off") Selector nodes,
+        @Setting("the nodes that are isolated") Selector nodes,
         @Setting(value = "which messages are lost", byDefault = "both") Direction direction,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 
     /// Which messages between some nodes and the rest are meant.
     public enum Direction {
-        @Definition("all messages of the nodes")
+        @Definition("messages to and from the nodes")
         BOTH,
         @Definition("messages to the nodes")
         IN,

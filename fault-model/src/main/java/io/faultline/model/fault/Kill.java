@@ -11,10 +11,10 @@ import java.util.List;
 /// What runs on nodes is killed, as by `kill -9` or for want of memory, but the machines go on:
 /// what was written gets to their disks, and connections are closed. Otherwise it is a [Crash].
 @Definition(
-        "all processes on nodes end at once, but their machines go on: what was written gets to"
-            + " disks, and connections of programs are closed. Otherwise as `crash`; a swarm draws"
-            + " it only if its `kinds` name it")
-public record Kill(@Setting("the nodes of which all processes are killed") Selector nodes)
+        "all processes on the nodes are killed, but the machines keep running: written data still"
+            + " reaches the disk, and programs' connections are closed. Otherwise like `crash`; a"
+            + " swarm generates this fault only if it is listed in `kinds`")
+public record Kill(@Setting("the nodes whose processes are killed") Selector nodes)
         implements Fault, NodeFault {
 
     public Kill {

@@ -10,13 +10,13 @@ import io.faultline.model.cluster.Voter;
 /// Members vote against what they should (Byzantine voters): in a committee, and about the next
 /// view, where they want members out that are there.
 @Definition(
-        "members of a committee vote against what they should, each vote `times` times; in votes"
-                + " about views, they want a member out that is there; peers say that their log is"
-                + " longer than it is")
+        "committee members invert their votes and send each vote `times` times. In view changes,"
+                + " they vote to remove a live member. Peers overstate the length of their log")
 @Impacts({})
 public record LyingVotes(
         @Setting("the nodes of the members that lie") Selector nodes,
-        @Setting(value = "how often they send each vote to a committee", byDefault = "1") int times)
+        @Setting(value = "how many times each vote is sent to a committee", byDefault = "1")
+                int times)
         implements Fault, NodeFault {
 
     public LyingVotes {

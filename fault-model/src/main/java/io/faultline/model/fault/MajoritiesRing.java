@@ -17,12 +17,12 @@ import java.util.List;
 /// of 7 it sees 5, since 7 nodes cannot have three neighbours each. With fewer than 4 nodes all see
 /// all, and nothing is cut.
 @Definition(
-        "each node of a ring sees a majority of the ring, and no two nodes see the same one. The"
-                + " order is random; other nodes reach all")
+        "nodes form a ring in random order; each can reach a majority of the ring, and no two reach"
+                + " the same majority. Nodes outside the ring can reach all nodes")
 @Impacts(Impact.LOSS)
 public record MajoritiesRing(
         @Setting(value = "the nodes of the ring", byDefault = "{ mode: all }") Selector nodes,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 

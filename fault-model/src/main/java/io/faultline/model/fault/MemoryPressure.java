@@ -18,13 +18,13 @@ import io.faultline.model.cluster.Node;
 /// (`-XX:MaxGCPauseMillis`, 200 ms); its parallel collector gives up with an `OutOfMemoryError`
 /// where more than 98 % of the time is lost (`-XX:GCTimeLimit`), hence the upper limit here.
 @Definition(
-        "nodes are paused again and again, for `pause` each time and for the `share` of the time in"
-                + " total. Work takes 1 / (1 − share) times as long on average")
+        "nodes pause repeatedly for garbage collection, for `pause` each time and for the fraction"
+                + " `share` of the total time. Work takes 1 / (1 − share) times as long on average")
 @Impacts({})
 public record MemoryPressure(
         @Setting("the nodes that are short of memory") Selector nodes,
-        @Setting("the share of their time that they spend on collecting garbage") Probability share,
-        @Setting(value = "how long each collection stops the world", byDefault = "200ms")
+        @Setting("the fraction of time spent in garbage collection") Probability share,
+        @Setting(value = "the length of each stop-the-world pause", byDefault = "200ms")
                 Distribution pause)
         implements Fault, NodeFault {
 
@@ -34,11 +34,11 @@ public record MemoryPressure(
         nodes.neededBy("memory-pressure");
         if (share.value() <= 0 || share.value() > MOST) {
             throw new IllegalArgumentException(
-                    "share is more than 0% and at most 98%, but was " + share.value() * 100 + "%");
+                    "share must be above 0% and at most 98%; got " + (share.value() * 100) + "%");
         }
         if (!(pause.mean() > 0)) {
             throw new IllegalArgumentException(
-                    "pause must be longer than 0: a share of the time is lost in pauses");
+                    "pause must be longer than 0, because the share of time is spent in pauses");
         }
     }
 

@@ -15,17 +15,15 @@ import java.util.List;
 /// For reliable kinds that is a loss found out late: the message is sent again, but its wait begins
 /// only when it has arrived. If all messages are damaged, of every kind, the nodes are cut off from
 /// each other in truth.
-@Definition("messages are damaged; receivers notice by the checksum and discard them")
+@Definition("messages are corrupted; receivers detect this by checksum and discard them")
 @Impacts(Impact.LOSS)
 public record MessageCorruption(
-        @Setting(value = "the share of messages that are damaged", byDefault = "100%")
+        @Setting(value = "the probability that a message is corrupted", byDefault = "100%")
                 Probability chance,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     @Override

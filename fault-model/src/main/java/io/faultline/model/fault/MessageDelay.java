@@ -11,16 +11,14 @@ import java.util.List;
 
 /// Messages between nodes take longer (a performance fault). Each draws its own delay, so with one
 /// that varies messages overtake each other.
-@Definition("messages take longer; each draws its own delay")
+@Definition("messages are delayed; the delay is sampled for each message")
 @Impacts(Impact.DELAY)
 public record MessageDelay(
-        @Setting("added to the latency of every message concerned") Distribution extra,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("added to the latency of every affected message") Distribution extra,
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     @Override

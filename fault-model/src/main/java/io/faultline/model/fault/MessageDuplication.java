@@ -19,22 +19,19 @@ import java.util.stream.Stream;
 /// Reliable kinds are not spared: it is as if the sender had sent the message again because an
 /// answer did not come, so the receiver has to tell by what the message says that it knows it.
 /// Copies that are lost are not sent again.
-@Definition("messages arrive more than once, each copy later than the message by `late`")
+@Definition("messages are delivered more than once; each copy arrives `late` after the original")
 @Impacts({})
 public record MessageDuplication(
-        @Setting(value = "the share of messages that are duplicated", byDefault = "100%")
+        @Setting(value = "the probability that a message is duplicated", byDefault = "100%")
                 Probability chance,
-        @Setting(value = "how many copies of each arrive besides", byDefault = "1") int copies,
-        @Setting(
-                        value = "how much later than the message each copy of it arrives",
-                        byDefault = "0ms")
+        @Setting(value = "the number of extra copies of each duplicated message", byDefault = "1")
+                int copies,
+        @Setting(value = "how long after the original each copy arrives", byDefault = "0ms")
                 Distribution late,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     public MessageDuplication {

@@ -18,18 +18,16 @@ import java.util.Optional;
 /// meanwhile. One that finds its receiver down when it comes is gone. If all are held back until
 /// the end, of every kind, the nodes are cut off from each other in truth.
 @Definition(
-        "messages are held back and released in the order of sending: after `longest`, and all at"
-                + " the end of the fault")
+        "messages are held back, then released in the order sent: each after `longest`, and all"
+                + " that remain when the fault ends")
 @Impacts(Impact.DELAY)
 public record MessageHold(
-        @Setting("the maximum time for which each is held back; until the end if left out")
+        @Setting("the maximum time that a message is held back; default: until the fault ends")
                 Optional<Duration> longest,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     public MessageHold {

@@ -14,14 +14,12 @@ import java.util.List;
 @Definition("messages are lost at random")
 @Impacts(Impact.LOSS)
 public record MessageLoss(
-        @Setting(value = "the share of messages that are lost", byDefault = "100%")
+        @Setting(value = "the probability that a message is lost", byDefault = "100%")
                 Probability chance,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     @Override

@@ -13,18 +13,17 @@ import java.util.List;
 /// Some messages between nodes are held up on their way, so that later ones overtake them.
 ///
 /// Reliable kinds are not spared, since each message of theirs travels for itself.
-@Definition("some messages wait for `window`, so later ones overtake them")
+@Definition("some messages are delayed by `window`, so that later messages overtake them")
 @Impacts(Impact.DELAY)
 public record MessageReordering(
-        @Setting(value = "the share of messages that are held up", byDefault = "100%")
+        @Setting(value = "the probability that a message is delayed", byDefault = "100%")
                 Probability chance,
-        @Setting("the window for others to overtake: how long each is held up") Distribution window,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("how long a message is delayed, during which others can overtake it")
+                Distribution window,
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages,
-        @Setting(value = "the nodes that sent them; any if left out", byDefault = "[]")
-                Selector from,
-        @Setting(value = "the nodes that they are sent to; any if left out", byDefault = "[]")
-                Selector to)
+        @Setting(value = "the sending nodes; default: any", byDefault = "[]") Selector from,
+        @Setting(value = "the receiving nodes; default: any", byDefault = "[]") Selector to)
         implements Fault, MessageFault {
 
     @Override

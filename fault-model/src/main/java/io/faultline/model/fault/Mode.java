@@ -11,15 +11,15 @@ public enum Mode {
     ALL,
     @Definition("one of the nodes")
     ONE,
-    @Definition("as many as `count` says, or all if they are fewer")
+    @Definition("`count` nodes, or all nodes if there are fewer")
     FIXED,
-    @Definition("as many as `share` says, rounded up")
+    @Definition("the fraction `share` of the nodes, rounded up")
     PERCENT,
-    @Definition("as many as are still no majority: 2 of 5, 2 of 6")
+    @Definition("the largest minority: 2 of 5, 2 of 6")
     MINORITY,
-    @Definition("the smallest number that is a majority: 3 of 5, 4 of 6")
+    @Definition("the smallest majority: 3 of 5, 4 of 6")
     MAJORITY,
-    @Definition("as many as are fewer than a third: 1 of 5, 1 of 6, 2 of 7")
+    @Definition("the largest number below one third: 1 of 5, 1 of 6, 2 of 7")
     MINORITY_THIRD;
 
     int of(int nodes, int count, double share) {

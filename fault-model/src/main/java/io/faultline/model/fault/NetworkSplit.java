@@ -14,16 +14,18 @@ import java.util.List;
 /// group form one more group together, which counts as the last one. If the split is one-way, only
 /// messages to a group that was named earlier are lost.
 @Definition(
-        "no message crosses from one group of nodes to another. Nodes in no group form one more"
-            + " group, the last. With `oneWay`, messages still pass to groups that are named later")
+        "no messages pass between the groups of nodes. Unlisted nodes form an additional, last"
+                + " group. With `oneWay`, messages still pass from earlier groups to later ones")
 @Impacts(Impact.LOSS)
 public record NetworkSplit(
         @Setting("the groups of nodes") List<List<NodeId>> groups,
         @Setting(
-                        value = "whether messages still pass to groups that are named later",
+                        value =
+                                "whether messages still pass from earlier groups in the list to"
+                                        + " later ones",
                         byDefault = "false")
                 boolean oneWay,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 
@@ -32,12 +34,12 @@ public record NetworkSplit(
     public NetworkSplit {
         if (groups.isEmpty() || groups.stream().anyMatch(List::isEmpty)) {
             throw new IllegalArgumentException(
-                    "network-split needs at least one group, and none without nodes");
+                    "network-split must have at least one group, and no group may be empty");
         }
         long distinct = groups.stream().flatMap(List::stream).distinct().count();
         long all = groups.stream().mapToLong(List::size).sum();
         if (distinct < all) {
-            throw new IllegalArgumentException("a node can be in one group only");
+            throw new IllegalArgumentException("a node must not be in more than one group");
         }
     }
 

@@ -25,7 +25,7 @@ public record Outage(
                     "failuretime",
                     "crashed"
                 })
-                @Setting("when it went down, from the beginning of the fault")
+                @Setting("when the node goes down, measured from the start of the fault")
                 Duration down,
         @Table.Column(
                         value = {
@@ -41,7 +41,7 @@ public record Outage(
                             "resolved"
                         },
                         length = {"duration", "downtime"})
-                @Setting("when it came up again; never if left out")
+                @Setting("when the node comes back up; default: never")
                 Optional<Duration> up) {
 
     public Outage {

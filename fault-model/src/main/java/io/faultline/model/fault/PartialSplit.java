@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record PartialSplit(
         @Setting("the nodes of one group") Selector one,
         @Setting("the nodes of the other group") Selector other,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 
@@ -27,7 +27,8 @@ public record PartialSplit(
 
     public PartialSplit {
         if (one.isEmpty() || other.isEmpty()) {
-            throw new IllegalArgumentException("partial-split needs nodes for both groups");
+            throw new IllegalArgumentException(
+                    "partial-split must have at least one node in each group");
         }
     }
 

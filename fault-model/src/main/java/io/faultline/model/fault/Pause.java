@@ -12,8 +12,8 @@ import java.util.List;
 /// machine is suspended. At the end of the fault, if it has one, they go on where they were, unless
 /// another pause holds them.
 @Definition(
-        "nothing runs on nodes, and nothing is lost. At the end they go on, unless another pause"
-                + " holds them")
+        "nodes stop executing but lose no state. They resume when the fault ends, unless another"
+                + " pause is still active")
 @Impacts({})
 public record Pause(@Setting("the nodes that are paused") Selector nodes)
         implements Fault, NodeFault {

@@ -8,10 +8,10 @@ import java.util.List;
 
 /// Whole racks have no power.
 @Definition(
-        "whole racks have no power: all their nodes stop at once, that of the coordinator included,"
-                + " and start again at the end of the fault")
+        "power failure in whole racks: all their nodes, including the coordinator's, stop"
+                + " immediately and restart when the fault ends")
 @Impacts({})
-public record RackOutage(@Setting("the racks that have no power") List<String> racks)
+public record RackOutage(@Setting("the racks that lose power") List<String> racks)
         implements Fault, Blackout {
 
     public RackOutage {

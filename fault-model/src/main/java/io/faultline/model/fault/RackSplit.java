@@ -12,13 +12,13 @@ import java.util.List;
 /// The racks fall apart: no message crosses from one to another. Racks that are not named form one
 /// more together.
 @Definition(
-        "racks cannot reach each other; the racks that are not named form one more group, those of"
-                + " one zone included")
+        "racks cannot reach each other, even within a zone; unlisted racks form one additional"
+                + " group")
 @Impacts(Impact.LOSS)
 public record RackSplit(
-        @Setting("the racks that lose contact to all others; every rack if left out")
+        @Setting("the racks that are cut off from all others; default: every rack")
                 List<String> racks,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 

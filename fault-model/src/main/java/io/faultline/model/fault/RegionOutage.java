@@ -8,10 +8,10 @@ import java.util.List;
 
 /// Whole regions have no power.
 @Definition(
-        "whole regions have no power: all their nodes stop at once, that of the coordinator"
-                + " included, and start again at the end of the fault")
+        "power failure in whole regions: all their nodes, including the coordinator's, stop"
+                + " immediately and restart when the fault ends")
 @Impacts({})
-public record RegionOutage(@Setting("the regions that have no power") List<String> regions)
+public record RegionOutage(@Setting("the regions that lose power") List<String> regions)
         implements Fault, Blackout {
 
     public RegionOutage {

@@ -11,12 +11,12 @@ import java.util.List;
 
 /// The regions fall apart: no message crosses from one to another. Regions that are not named form
 /// one more together.
-@Definition("regions cannot reach each other; the regions that are not named form one more group")
+@Definition("regions cannot reach each other; unlisted regions form one additional group")
 @Impacts(Impact.LOSS)
 public record RegionSplit(
-        @Setting("the regions that lose contact to all others; every region if left out")
+        @Setting("the regions that are cut off from all others; default: every region")
                 List<String> regions,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 

@@ -22,19 +22,25 @@ import java.util.Queue;
 /// probation as a voter is over. At the end of the fault, if it has one, those that are down start
 /// and no other is stopped.
 @Definition(
-        "nodes crash and start again after a time, all at once or one after the other. The next one"
-            + " stops when the last one is `up`, or when it is `ready`: believed healthy, with"
-            + " operations accepted, its state restored and its `probation` over. At the end of the"
-            + " fault all are up")
+        "nodes crash and restart after a delay, all at once or one at a time. In a rolling restart,"
+            + " the next node stops when the previous one is `up` or `ready` (considered healthy,"
+            + " accepting operations, with its state restored and its `probation` over). All nodes"
+            + " are up when the fault ends")
 @Impacts({})
 public record Restart(
         @Setting("the nodes that restart") Selector nodes,
-        @Setting("how long a node is down; each draws its own") Distribution takes,
+        @Setting("how long a node is down, sampled for each node") Distribution takes,
         @Setting(
-                        value = "whether each one stops when the one before is up again",
+                        value =
+                                "whether nodes restart one at a time, each after the previous one"
+                                        + " is back",
                         byDefault = "false")
                 boolean rolling,
-        @Setting(value = "what the one before must be, before the next one stops", byDefault = "up")
+        @Setting(
+                        value =
+                                "the state that the previous node must reach before the next one"
+                                        + " stops",
+                        byDefault = "up")
                 Await await)
         implements Fault {
 
@@ -44,14 +50,16 @@ public record Restart(
     public enum Await {
         @Definition("the node has started")
         UP,
-        @Definition("the node does its work again, as a probe finds out ten times a second")
+        @Definition(
+                "the node is serving again, according to a readiness probe that runs ten times per"
+                        + " second")
         READY
     }
 
     public Restart {
         nodes.neededBy("restart");
         if (await == Await.READY && !rolling) {
-            throw new IllegalArgumentException("await: ready is for a restart that is rolling");
+            throw new IllegalArgumentException("await: ready requires rolling: true");
         }
     }
 

@@ -8,15 +8,15 @@ import java.util.Optional;
 /// How to see that a program plays a role now, such as that of the leader. If more is said than one
 /// thing, all of it must be so.
 public record RoleRule(
-        @Setting("a port to which the program accepts connections; any if left out")
+        @Setting("a port on which the program accepts connections; default: any")
                 Optional<Integer> listensOn,
         @Setting(
-                        "a line that the program has printed; between slashes, a regular expression"
-                                + " for a part of it; any if left out")
+                        "a line that the program has printed, or a regular expression between"
+                                + " slashes that matches part of a line; default: any")
                 Optional<String> printed,
         @Setting(
-                        "a line after which that counts no longer; if left out, it counts to the"
-                                + " end of the program")
+                        "a line that cancels an earlier `printed` match; default: the match holds"
+                                + " until the program exits")
                 Optional<String> until) {
 
     private static final int PORTS = 65_535;
@@ -24,16 +24,18 @@ public record RoleRule(
     public RoleRule {
         if (listensOn.isEmpty() && printed.isEmpty()) {
             throw new IllegalArgumentException(
-                    "a role needs listensOn, a port, or printed, a line, by which it is known");
+                    "a role must set listensOn (a port) or printed (a line of output) to identify"
+                            + " its programs");
         }
         if (until.isPresent() && printed.isEmpty()) {
-            throw new IllegalArgumentException("until needs printed, the line that it ends");
+            throw new IllegalArgumentException(
+                    "until requires printed, the line whose match it cancels");
         }
         listensOn
                 .filter(port -> port < 1 || port > PORTS)
                 .ifPresent(port -> {
                     throw new IllegalArgumentException(
-                            "listensOn is a port from 1 to %s, but was %s".formatted(PORTS, port));
+                            "listensOn must be a port from 1 to %s; got %s".formatted(PORTS, port));
                 });
         printed.ifPresent(Sought::in);
         until.ifPresent(Sought::in);

@@ -27,14 +27,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// The roles of programs that a scenario describes, by name.
-public record Roles(@Others @Setting("a role, by its name") Map<String, RoleRule> rules)
+public record Roles(
+        @Others @Setting("the rule that identifies the role with this name")
+                Map<String, RoleRule> rules)
         implements Part {
 
     public Roles {
         rules = Collections.unmodifiableMap(new LinkedHashMap<>(rules));
         if (rules.isEmpty()) {
             throw new IllegalArgumentException(
-                    "roles has none: name one, as in leader: { listensOn: 2888 }");
+                    "roles must define at least one role, such as leader: { listensOn: 2888 }");
         }
     }
 

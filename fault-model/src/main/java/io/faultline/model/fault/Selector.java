@@ -29,22 +29,26 @@ import java.util.stream.Stream;
 /// no partitions, all but that of the coordinator.
 @Shorthand("nodes")
 public record Selector(
-        @Setting("the nodes in question; all if left out") List<NodeId> nodes,
-        @Setting("the partitions whose nodes are in question; all if left out")
+        @Setting("the candidate nodes; default: all") List<NodeId> nodes,
+        @Setting("selects the nodes that host these shards; default: all")
                 List<PartitionId> partitions,
-        @Setting("the regions of the nodes in question; all if left out") List<String> regions,
-        @Setting("the zones of the nodes in question; all if left out") List<String> zones,
-        @Setting("the racks of the nodes in question; all if left out") List<String> racks,
-        @Setting("what the nodes in question are there for; partitions if left out")
+        @Setting("selects the nodes in these regions; default: all") List<String> regions,
+        @Setting("selects the nodes in these zones; default: all") List<String> zones,
+        @Setting("selects the nodes in these racks; default: all") List<String> racks,
+        @Setting("selects the nodes with this role; default: `partitions`")
                 Optional<? extends NodeRole> role,
-        @Setting("how many of them are chosen; all if left out") Optional<Mode> mode,
-        @Setting("the domains of which the mode chooses so many, each whole; nodes if left out")
+        @Setting("how many of the candidates are chosen; default: all") Optional<Mode> mode,
+        @Setting(
+                        "makes `mode` choose whole failure domains of this kind; default:"
+                                + " individual nodes")
                 Optional<Domain> whole,
-        @Setting("how many; with mode fixed alone, which needs it; if left out, mode decides")
+        @Setting(
+                        "the number to choose; required with mode `fixed` and not allowed"
+                                + " otherwise; default: determined by `mode`")
                 Optional<Integer> count,
         @Setting(
-                        "which share of them; with mode percent alone, which needs it; if left out,"
-                                + " mode decides")
+                        "the fraction to choose; required with mode `percent` and not allowed"
+                                + " otherwise; default: determined by `mode`")
                 Optional<Probability> share) {
 
     /// Selects no node.
@@ -57,13 +61,16 @@ public record Selector(
         zones = List.copyOf(zones);
         racks = List.copyOf(racks);
         if (whole.isPresent() && mode.isEmpty()) {
-            throw new IllegalArgumentException("whole needs mode, which says how many of them");
+            throw new IllegalArgumentException(
+                    "whole requires mode, which specifies how many domains are chosen");
         }
         if (count.isPresent() != mode.equals(Optional.of(Mode.FIXED))) {
-            throw new IllegalArgumentException("mode fixed needs count, and no other mode does");
+            throw new IllegalArgumentException(
+                    "count must be set with mode fixed, and only with that mode");
         }
         if (share.isPresent() != mode.equals(Optional.of(Mode.PERCENT))) {
-            throw new IllegalArgumentException("mode percent needs share, and no other mode does");
+            throw new IllegalArgumentException(
+                    "share must be set with mode percent, and only with that mode");
         }
         count.ifPresent(each -> Require.atLeast(1, "count", each));
     }
@@ -101,7 +108,7 @@ public record Selector(
     /// @throws IllegalArgumentException if nothing is said, and a fault of that name needs nodes
     void neededBy(String fault) {
         if (isEmpty()) {
-            throw new IllegalArgumentException(fault + " needs nodes");
+            throw new IllegalArgumentException(fault + " must specify nodes");
         }
     }
 

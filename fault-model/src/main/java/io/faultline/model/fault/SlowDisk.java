@@ -9,12 +9,12 @@ import io.faultline.model.cluster.Node;
 /// fail. Everything that they write and read takes `factor` times as long, also what they have
 /// begun.
 @Definition(
-        "disks write and read `factor` times as slowly, also what they have begun; a million is a"
-                + " stall")
+        "disk reads and writes take `factor` times as long, including those in progress; a factor"
+                + " of a million stalls the disk")
 @Impacts({})
 public record SlowDisk(
         @Setting("the nodes whose disks are slow") Selector nodes,
-        @Setting("how many times as long writing and reading takes; a million is a stall")
+        @Setting("the slowdown factor for reads and writes; a million stalls the disk")
                 double factor)
         implements Fault, NodeFault {
 
@@ -24,7 +24,7 @@ public record SlowDisk(
         nodes.neededBy("slow-disk");
         if (!(factor > 1) || factor > MOST) {
             throw new IllegalArgumentException(
-                    "factor must be more than 1 and at most %s, but was %s"
+                    "factor must be greater than 1 and at most %s; got %s"
                             .formatted((long) MOST, factor));
         }
     }

@@ -15,16 +15,16 @@ import java.time.Duration;
 /// usually takes no time, such as to handle a message or to send a heartbeat, takes `overhead`, so
 /// that a node without operations is slow as well.
 @Definition(
-        "all work takes `factor` times as long, and each piece of work takes `overhead` more;"
-                + " handling a message and sending a heartbeat are work")
+        "all work takes `factor` times as long, plus `overhead` per task; handling a message and"
+                + " sending a heartbeat count as tasks")
 @Impacts(Impact.SLOWNESS)
 public record SlowNode(
         @Setting("the nodes that are slow") Selector nodes,
-        @Setting("how many times as long work takes") double factor,
+        @Setting("the slowdown factor for all work") double factor,
         @Setting(
                         value =
-                                "what every piece of work takes besides, to handle a message and to"
-                                        + " send a heartbeat included",
+                                "the time added to every task, including handling a message and"
+                                        + " sending a heartbeat",
                         byDefault = "1ms")
                 Duration overhead)
         implements Fault, NodeFault {
@@ -35,11 +35,11 @@ public record SlowNode(
         nodes.neededBy("slow-node");
         if (!(factor >= 1) || factor > MOST) {
             throw new IllegalArgumentException(
-                    "factor lies between 1 and " + (long) MOST + ", but was " + factor);
+                    "factor must be between 1 and " + (long) MOST + "; got " + factor);
         }
         if (overhead.isNegative() || factor == 1 && overhead.isZero()) {
             throw new IllegalArgumentException(
-                    "overhead must not be negative, and must be more than 0 with a factor of 1");
+                    "overhead must not be negative, and must be longer than 0 if factor is 1");
         }
     }
 

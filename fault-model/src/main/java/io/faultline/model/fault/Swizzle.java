@@ -25,18 +25,18 @@ import java.util.List;
 /// which found more faults than clogging nodes at the same time. For reliable kinds it is what a
 /// clogged link is.
 @Definition(
-        "all links of nodes are clogged, one node after another at random times, and unclogged in"
-                + " another random order")
+        "all links of the nodes are clogged, one node after another at random times, then unclogged"
+                + " in a different random order")
 @Impacts(Impact.DELAY)
 public record Swizzle(
         @Setting("the nodes that are clogged") Selector nodes,
         @Setting(
                         value =
-                                "how long it takes from the beginning until all are free again;"
-                                        + " they also are at the end of the fault",
+                                "the time from the start of the fault until all nodes are"
+                                        + " unclogged; the end of the fault also unclogs them",
                         byDefault = "10s")
                 Duration within,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault {
 

@@ -12,22 +12,24 @@ import io.faultline.model.cluster.Node;
 /// `needed / available` times its time: the threads share the work equally, none of it waits for
 /// anything else, and changing from one to another costs nothing. That is processor sharing, and
 /// the best case; a pool whose tasks wait for each other stands still.
-@Definition("all work takes `needed` / `available` times as long, as if threads shared it equally")
+@Definition(
+        "all work takes `needed` / `available` times as long, as if it were shared equally among"
+                + " the threads")
 @Impacts(Impact.SLOWNESS)
 public record ThreadStarvation(
         @Setting("the nodes that have too few threads") Selector nodes,
-        @Setting("how many threads are left") int available,
-        @Setting("how many threads the work needs to be done in its time") int needed)
+        @Setting("the number of threads that remain available") int available,
+        @Setting("the number of threads needed to work at normal speed") int needed)
         implements Fault, NodeFault {
 
     public ThreadStarvation {
         nodes.neededBy("thread-starvation");
         if (available < 1 || available >= needed) {
             throw new IllegalArgumentException(
-                    "at least one thread is available, and fewer than are needed, but they are "
-                            + available
-                            + " of "
-                            + needed);
+                    "available must be at least 1 and less than needed, "
+                            + needed
+                            + "; got "
+                            + available);
         }
     }
 

@@ -19,8 +19,8 @@ import java.util.List;
 /// counted, whichever healthy partition is next has a replica, so none is lost for good. What the
 /// coordinator knows is durable, and is not lost with its node either.
 @Definition(
-        "nodes stop at once, lose all data, and cannot be started. At the end of the fault an empty"
-                + " machine replaces each")
+        "nodes stop immediately, lose all data and cannot be restarted. When the fault ends, each"
+                + " is replaced by an empty machine")
 @Impacts({})
 public record Wipe(@Setting("the nodes that are wiped") Selector nodes)
         implements Fault, NodeFault {

@@ -8,10 +8,10 @@ import java.util.List;
 
 /// Whole zones have no power.
 @Definition(
-        "whole zones have no power: all their nodes stop at once, that of the coordinator included,"
-                + " and start again at the end of the fault")
+        "power failure in whole zones: all their nodes, including the coordinator's, stop"
+                + " immediately and restart when the fault ends")
 @Impacts({})
-public record ZoneOutage(@Setting("the zones that have no power") List<String> zones)
+public record ZoneOutage(@Setting("the zones that lose power") List<String> zones)
         implements Fault, Blackout {
 
     public ZoneOutage {

@@ -11,12 +11,12 @@ import java.util.List;
 
 /// The zones fall apart: no message crosses from one to another. Zones that are not named form one
 /// more together.
-@Definition("zones cannot reach each other; the zones that are not named form one more group")
+@Definition("zones cannot reach each other; unlisted zones form one additional group")
 @Impacts(Impact.LOSS)
 public record ZoneSplit(
-        @Setting("the zones that lose contact to all others; every zone if left out")
+        @Setting("the zones that are cut off from all others; default: every zone")
                 List<String> zones,
-        @Setting("the kinds of messages concerned; every kind if left out")
+        @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
         implements Fault, SplitFault {
 

@@ -13,13 +13,14 @@ import java.util.ArrayList;
 /// The ghosts: what partitions know of entities at the border of their neighbours, and have to
 /// synchronise with them.
 public record GhostSettings(
-        @Setting(value = "the period at which every partition synchronises", byDefault = "1s")
+        @Setting(value = "the interval at which each shard synchronises", byDefault = "1s")
                 Duration interval,
-        @Setting(value = "how long it waits for the answer", byDefault = "500ms") Duration timeout,
+        @Setting(value = "how long a shard waits for a response", byDefault = "500ms")
+                Duration timeout,
         @Setting(
                         value =
-                                "with how many others each partition synchronises: the next ones by"
-                                        + " rank, round the ring",
+                                "the number of shards that each shard synchronises with: its"
+                                        + " successors by rank, wrapping around at the end",
                         byDefault = "2")
                 int neighbours)
         implements Part {

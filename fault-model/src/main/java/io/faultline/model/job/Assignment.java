@@ -4,8 +4,8 @@ import io.faultline.model.Definition;
 
 /// Which of the healthy partitions gets a job of a failed one.
 public enum Assignment {
-    @Definition("the healthy partition with the least load; the lowest rank if several have it")
+    @Definition("the healthy shard with the lowest load; ties go to the lowest rank")
     LEAST_LOADED,
-    @Definition("the healthy partition that can start it first")
+    @Definition("the healthy shard that can start the job first")
     FIRST_FREE
 }

@@ -8,15 +8,15 @@ import java.util.Optional;
 
 /// Work that a partition does until it fails, and that another one can do as well.
 public record Job(
-        @Setting("its name") String name,
-        @Setting("the partition that does it at the start") PartitionId on,
-        @Setting(value = "how much of a load it is, in any unit", byDefault = "1") int load,
-        @Setting("what a partition must have for it, such as gpu; nothing if left out")
+        @Setting("the name of the job") String name,
+        @Setting("the shard that runs the job initially") PartitionId on,
+        @Setting(value = "the load that the job adds, in any unit", byDefault = "1") int load,
+        @Setting("the equipment that a shard must have to run the job, such as gpu; default: none")
                 Optional<String> needs) {
 
     public Job {
         if (name.isBlank()) {
-            throw new IllegalArgumentException("a job needs a name");
+            throw new IllegalArgumentException("a job must have a name");
         }
         Require.notNegative("load", load);
     }

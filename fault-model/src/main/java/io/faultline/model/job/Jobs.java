@@ -15,27 +15,30 @@ import java.util.Map;
 public record Jobs(
         @Setting("the jobs") List<Job> list,
         @Setting(
-                        value = "how long a partition needs to start a job, one after another",
+                        value =
+                                "how long a shard takes to start a job; it starts one job at a"
+                                        + " time",
                         byDefault = "5s")
                 Duration start,
         @Setting(
-                        value = "which healthy partition gets a job of a failed one",
+                        value = "which healthy shard takes over a job from a failed shard",
                         byDefault = "least-loaded")
                 Assignment to,
-        @Setting("what partitions have that jobs may need; nothing if left out")
+        @Setting("the equipment of each shard, which jobs may require; default: none")
                 Map<PartitionId, List<String>> equipment)
         implements Part {
 
     public Jobs {
         list = List.copyOf(list);
         if (list.isEmpty()) {
-            throw new IllegalArgumentException("list must have a job");
+            throw new IllegalArgumentException("list must contain at least one job");
         }
         Require.notNegative("start", start);
         var names = new HashSet<String>();
         for (var job : list) {
             if (!names.add(job.name())) {
-                throw new IllegalArgumentException("there are two jobs '" + job.name() + "'");
+                throw new IllegalArgumentException(
+                        "job names must be unique; got '" + job.name() + "' twice");
             }
         }
     }

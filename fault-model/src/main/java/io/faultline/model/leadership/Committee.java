@@ -8,11 +8,13 @@ import java.time.Duration;
 
 /// Members of a view that decide for all.
 public record Committee(
-        @Setting(value = "how many members decide; all if there are fewer", byDefault = "7")
+        @Setting(
+                        value = "the number of members that vote; all members if there are fewer",
+                        byDefault = "7")
                 int size,
-        @Setting(value = "how long a member waits for their votes", byDefault = "5s")
+        @Setting(value = "how long a member waits for the committee's votes", byDefault = "5s")
                 Duration timeout,
-        @Setting(value = "how many of them have to say the same", byDefault = "tolerance-plus-one")
+        @Setting(value = "how many committee members must agree", byDefault = "tolerance-plus-one")
                 Quorum quorum) {
 
     public Committee {

@@ -15,71 +15,66 @@ import java.util.Optional;
 
 /// A majority elects one of the members, term by term, as in Raft without its log (Ongaro and
 /// Ousterhout, *In search of an understandable consensus algorithm*, USENIX ATC 2014).
-@Definition("the member with the votes of a majority, term by term: Raft without its log")
+@Definition(
+        "the member that wins a majority of the votes in a term: Raft's leader election, without"
+                + " its log")
 public record Election(
-        @Setting(value = "the period at which a leader says that it leads", byDefault = "5s")
+        @Setting(value = "the interval between the leader's heartbeats", byDefault = "5s")
                 Duration heartbeat,
         @Setting(
                         value =
-                                "how long a member waits for a leader before it stands for"
-                                        + " election, drawn anew each time",
+                                "the election timeout: how long a member waits for a leader before"
+                                        + " it becomes a candidate, sampled each time",
                         byDefault = "10s..20s")
                 Distribution timeout,
         @Setting(
-                        "how long a candidate waits for votes before it tries again; as long as"
-                                + " timeout says if left out")
+                        "how long a candidate waits for votes before it tries again; default: the"
+                                + " same as `timeout`")
                 Optional<Distribution> retry,
-        @Setting(
-                        value =
-                                "how long it takes to write down a vote, before which it is not"
-                                        + " sent",
-                        byDefault = "0ms")
+        @Setting(value = "how long it takes to persist a vote before sending it", byDefault = "0ms")
                 Distribution write,
         @Setting(
                         value =
-                                "whether a member tells the others at once what it has still to"
-                                        + " store itself: a candidate asks for votes, a leader"
-                                        + " sends entries",
+                                "whether a member sends messages without waiting for its own write:"
+                                        + " vote requests as a candidate, entries as a leader",
                         byDefault = "true")
                 boolean overlap,
         @Setting(
                         value =
-                                "whether a member first asks if it would be elected, and begins no"
-                                        + " term unless it would",
+                                "whether a member first checks that it could win, and starts a new"
+                                        + " term only if so",
                         byDefault = "false")
                 boolean preVote,
         @Setting(
-                        "for how long after it has heard from a leader a member votes for no other;"
-                                + " if left out, it votes at any time")
+                        "leader stickiness: how long after hearing from a leader a member refuses"
+                                + " to vote for another; default: members vote at any time")
                 Optional<Duration> loyalty,
         @Setting(
-                        "how long a leader without a majority continues to lead; for ever if left"
-                                + " out")
+                        "how long a leader continues without a majority before it steps down;"
+                                + " default: never steps down")
                 Optional<Duration> resign,
-        @Setting(
-                        "the member that leads from the start; if left out, all wait for a leader"
-                                + " from then on")
+        @Setting("the initial leader; default: none, so all members start by waiting for a leader")
                 Optional<NodeId> first,
         @Setting(
                         value =
-                                "for how long a member that has started again must hear from a"
-                                        + " leader before it has a vote",
+                                "how long a restarted member must hear from a leader before it may"
+                                        + " vote",
                         byDefault = "0s")
                 Duration probation,
-        @Setting("members that vote but cannot win, since their logs are shorter")
+        @Setting("members that vote but cannot win, because their logs are shorter")
                 List<NodeId> ineligible,
-        @Setting(value = "how a new leader learns what it needs to act", byDefault = "{}")
+        @Setting(value = "how a new leader obtains the state that it needs", byDefault = "{}")
                 Handover handover,
-        @Setting("how members store votes and entries before they answer; at once if left" + " out")
+        @Setting("how members persist votes and entries before they respond; default: instantly")
                 Optional<Flush> flush,
         @Setting(
-                        "how many entries a leader adds to the log, which a majority has to store;"
-                                + " none if left out")
+                        "the rate at which a leader appends log entries, which a majority must"
+                                + " store; default: no entries")
                 Optional<Rate> entries,
         @Setting(
-                        "the ticks by which members measure timeout, retry and loyalty: a span ends"
-                                + " with a tick, of which each member has its own; at the exact"
-                                + " time if left out")
+                        "the tick length with which members measure `timeout`, `retry` and"
+                                + " `loyalty`: each timer expires on a tick, and each member ticks"
+                                + " independently; default: timers expire at the exact time")
                 Optional<Duration> tick)
         implements Leadership {
 
@@ -92,11 +87,12 @@ public record Election(
         tick.ifPresent(it -> Require.positive("tick", it));
         if (flush.isPresent() && write.max() > 0) {
             throw new IllegalArgumentException(
-                    "write and flush both say how votes are stored; leave write out");
+                    "write and flush must not both be set, because both specify how votes are"
+                            + " persisted; remove write");
         }
         if (first.filter(ineligible::contains).isPresent()) {
             throw new IllegalArgumentException(
-                    first.get() + " cannot be first, since it is ineligible");
+                    "first must not be an ineligible member; got " + first.get());
         }
     }
 

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// The coordinator is in charge from the beginning to the end.
-@Definition("the coordinator, from the beginning to the end")
+@Definition("the coordinator, for the whole run")
 public record Fixed(
-        @Setting("where the coordinator is; if left out, on a node of its own")
+        @Setting("where the coordinator runs; default: on a dedicated node")
                 Optional<CoordinatorPlacement> placement)
         implements Leadership {
 
@@ -18,12 +18,12 @@ public record Fixed(
 
     /// What the coordinator stands for.
     public enum CoordinatorPlacement {
-        @Definition("it is a separate node, which faults can cut off or take down")
+        @Definition("the coordinator is a separate node, which faults can isolate or take down")
         OWN_NODE,
         @Definition(
-                "it stands for a decision of the members: it is on the side of a network partition"
-                        + " that has a majority of them, and an outage of its rack, zone or region"
-                        + " does not take it down")
+                "the coordinator represents a collective decision of the members: in a network"
+                    + " split it is on the majority side, and it survives an outage of its rack,"
+                    + " zone or region")
         WITH_MAJORITY
     }
 

@@ -8,12 +8,13 @@ import java.time.Duration;
 /// How a new leader learns what it needs to act: which partitions have failed, who owns how much,
 /// and whether operations are paused.
 public record Handover(
-        @Setting(value = "where the state of a leader is stored", byDefault = "replicated")
+        @Setting(value = "where the leader's state is stored", byDefault = "replicated")
                 State state,
         @Setting(
                         value =
-                                "how long a new leader waits for answers if it has to ask;"
-                                        + " partitions of nodes without an answer have failed",
+                                "how long a new leader waits for responses when it must request the"
+                                        + " state; shards on nodes that do not respond are declared"
+                                        + " failed",
                         byDefault = "1s")
                 Duration answerTimeout) {
 

@@ -15,22 +15,23 @@ import java.util.Optional;
 /// be valid for longer than the store does, two may lead at the same time.
 @Definition("the member that holds a lease from a store on the coordinator's node")
 public record Lease(
-        @Setting(
-                        value =
-                                "how long the store gives the lease away for, by the clock of the"
-                                        + " store",
-                        byDefault = "30s")
+        @Setting(value = "the duration of the lease, on the store's clock", byDefault = "30s")
                 Duration lasts,
         @Setting(
-                        "how long after it has asked for it the holder takes the lease to be valid,"
-                                + " by its own clock; as long as it lasts if left out")
+                        "how long after its request the holder considers the lease valid, on its"
+                                + " own clock; default: the same as `lasts`")
                 Optional<Duration> valid,
-        @Setting(value = "the period at which the holder renews it", byDefault = "10s")
+        @Setting(value = "the interval at which the holder renews the lease", byDefault = "10s")
                 Duration renew,
-        @Setting(value = "how often the others ask for it", byDefault = "10s") Distribution ask,
-        @Setting("the member that asks first; if left out, all ask at the start")
+        @Setting(
+                        value = "the interval at which the other members request the lease",
+                        byDefault = "10s")
+                Distribution ask,
+        @Setting(
+                        "the member that requests the lease first; default: all members request it"
+                                + " at the start")
                 Optional<NodeId> first,
-        @Setting(value = "how a new leader learns what it needs to act", byDefault = "{}")
+        @Setting(value = "how a new leader obtains the state that it needs", byDefault = "{}")
                 Handover handover)
         implements Leadership {
 

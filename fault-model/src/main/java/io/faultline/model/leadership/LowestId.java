@@ -9,10 +9,11 @@ import java.util.Optional;
 
 /// The first member leads of those that it believes to be there, by what it believes itself. So
 /// each side of a split network has a leader, unless a majority is asked for.
-@Definition("the first of the members that are there, as far as each believes")
+@Definition("the live member with the lowest id, according to each member's own view")
 public record LowestId(
-        @Setting(value = "how members know of each other", byDefault = "{}") Presence presence,
-        @Setting(value = "how a new leader learns what it needs to act", byDefault = "{}")
+        @Setting(value = "how members track which other members are alive", byDefault = "{}")
+                Presence presence,
+        @Setting(value = "how a new leader obtains the state that it needs", byDefault = "{}")
                 Handover handover)
         implements Leadership {
 

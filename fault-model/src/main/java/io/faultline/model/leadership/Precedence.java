@@ -5,16 +5,16 @@ import io.faultline.model.Definition;
 /// Who comes first in a view.
 public enum Precedence {
     @Definition(
-            "the member whose hash with the number of the view is the smallest. Each leads in its"
-                    + " share of the views, so the leader changes with nearly every view")
+            "the member with the smallest hash of its identity and the view number. Leadership is"
+                + " spread evenly over the members, so the leader changes with almost every view")
     RING_HASH,
-    @Definition("the member with the lowest number")
+    @Definition("the member with the lowest id")
     SORTED_ID,
     @Definition(
-            "the member with the lowest number, chosen when the leader is lost. If that happens"
-                + " within `pause` of the last election, no member leads until the view changes or"
-                + " something is registered")
+            "the member with the lowest id, elected when the leader is lost. If the leader is lost"
+                    + " within `pause` of the previous election, there is no leader until the view"
+                    + " changes or something is registered")
     ELECTION,
-    @Definition("the member with the lowest number, which members find out by messages on a ring")
+    @Definition("the member with the lowest id, determined by passing messages around a ring")
     RING_ELECTION
 }

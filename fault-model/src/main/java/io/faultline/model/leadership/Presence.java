@@ -6,12 +6,14 @@ import java.time.Duration;
 
 /// How members know which others are there.
 public record Presence(
-        @Setting(value = "the period at which each member says that it is there", byDefault = "1s")
+        @Setting(value = "the interval between each member's heartbeats", byDefault = "1s")
                 Duration heartbeat,
-        @Setting(value = "a member that is silent for longer counts as gone", byDefault = "5s")
+        @Setting(
+                        value = "a member that is silent for longer than this is considered down",
+                        byDefault = "5s")
                 Duration timeout,
         @Setting(
-                        value = "whether a member leads only while a majority is there",
+                        value = "whether a member leads only while it considers a majority alive",
                         byDefault = "false")
                 boolean majority) {
 

@@ -9,27 +9,23 @@ import java.time.Duration;
 /// What members know of each other's work: each registers what runs on its node with all others,
 /// and the leader sends out the whole when it has changed.
 public record Registry(
-        @Setting(value = "what members register by themselves", byDefault = "partitions")
+        @Setting(value = "what members register automatically", byDefault = "partitions")
                 Content registers,
         @Setting(
-                        value =
-                                "the period at which the leader looks whether there is something to"
-                                        + " send",
+                        value = "the interval at which the leader checks for updates to broadcast",
                         byDefault = "10ms")
                 Duration tick,
         @Setting(
-                        value =
-                                "how long after one broadcast the next one may follow, unless the"
-                                        + " leader is new",
+                        value = "the minimum time between broadcasts, unless the leader is new",
                         byDefault = "1s")
                 Duration cooldown,
-        @Setting(value = "when the first broadcast may leave", byDefault = "at-once") First first,
-        @Setting(value = "how old a broadcast may be when it arrives", byDefault = "1s")
+        @Setting(value = "when the first broadcast may be sent", byDefault = "at-once") First first,
+        @Setting(value = "the maximum age of a broadcast on arrival", byDefault = "1s")
                 Duration late) {
 
     /// What members register by themselves.
     public enum Content {
-        @Definition("the partitions on their nodes")
+        @Definition("the shards on their nodes")
         PARTITIONS,
         @Definition("only what the script registers")
         NOTHING
@@ -37,9 +33,9 @@ public record Registry(
 
     /// When the first broadcast may leave.
     public enum First {
-        @Definition("as soon as there is something to say")
+        @Definition("as soon as there is an update")
         AT_ONCE,
-        @Definition("after a cooldown, as if there had been one at the start")
+        @Definition("after one cooldown, as if a broadcast had been sent at the start")
         AFTER_COOLDOWN
     }
 

@@ -13,11 +13,12 @@ import java.util.Optional;
 /// Of the members that it believes to be there, the one leads whose place on a ring comes first.
 /// The places depend on who is there, so the lead goes round when a member comes or goes.
 @Definition(
-        "the member whose place on a ring comes first. The places depend on the members that are"
-                + " there, so the leadership moves when a member comes or goes")
+        "the member with the first position on a ring. Positions depend on which members are alive,"
+                + " so leadership moves when a member joins or leaves")
 public record RingOrder(
-        @Setting(value = "how members know of each other", byDefault = "{}") Presence presence,
-        @Setting(value = "how a new leader learns what it needs to act", byDefault = "{}")
+        @Setting(value = "how members track which other members are alive", byDefault = "{}")
+                Presence presence,
+        @Setting(value = "how a new leader obtains the state that it needs", byDefault = "{}")
                 Handover handover)
         implements Leadership {
 

@@ -14,32 +14,28 @@ import java.util.Optional;
 
 /// The member leads that comes first in the view on which all have agreed. Members ask no other,
 /// and those with the same view know the same leader. It needs a detector that finds views.
-@Definition("the member that comes first in the view on which all have agreed")
+@Definition("the first member in the agreed membership view")
 public record ViewOrder(
         @Setting(value = "which member of a view comes first", byDefault = "ring-hash")
                 Precedence order,
         @Setting(
                         value =
-                                "with election, how long after one there is no other, whatever"
-                                        + " happens; with ring-election, how long members wait for"
-                                        + " a leader before they try again",
+                                "with `election`, the minimum time between elections; with"
+                                    + " `ring-election`, how long members wait for a leader before"
+                                    + " they retry",
                         byDefault = "500ms")
                 Duration pause,
         @Setting(
                         value =
-                                "whether a leader steps down while it takes half of the view to be"
-                                        + " gone, or more",
+                                "whether a leader steps down while it considers at least half of"
+                                        + " the view to be down",
                         byDefault = "true")
                 boolean majority,
-        @Setting(
-                        "what members know of each other's work; if left out, they tell each other"
-                                + " nothing of it")
+        @Setting("a registry through which members share what runs on their nodes; default: none")
                 Optional<Registry> registry,
-        @Setting(
-                        "the members that decide for all when one of them asks; if left out, there"
-                                + " are none")
+        @Setting("a committee of members that votes on proposals on behalf of all; default: none")
                 Optional<Committee> committee,
-        @Setting(value = "how a new leader learns what it needs to act", byDefault = "{}")
+        @Setting(value = "how a new leader obtains the state that it needs", byDefault = "{}")
                 Handover handover)
         implements Leadership {
 

@@ -13,15 +13,18 @@ import java.util.ArrayList;
 /// Partitions work in slices of time, and wait after each for their neighbours alone. None knows
 /// how all of them stand.
 public record Lockstep(
-        @Setting(value = "how long a partition works on a slice", byDefault = "100ms")
-                Duration slice,
+        @Setting(value = "how long a shard works on one slice", byDefault = "100ms") Duration slice,
         @Setting(
                         value =
-                                "how long it waits for its neighbours after that, before it"
+                                "how long a shard waits for its neighbours after a slice before it"
                                         + " continues without them",
                         byDefault = "200ms")
                 Duration patience,
-        @Setting(value = "for how many others by rank it waits on either side", byDefault = "1")
+        @Setting(
+                        value =
+                                "the number of neighbours on each side, by rank, that a shard waits"
+                                        + " for",
+                        byDefault = "1")
                 int neighbours)
         implements Part {
 

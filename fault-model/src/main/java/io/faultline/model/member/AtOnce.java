@@ -4,7 +4,7 @@ import io.faultline.model.Definition;
 import io.faultline.model.observation.MemberObserved.Comeback;
 
 /// It goes on where it was.
-@Definition("at once")
+@Definition("immediately")
 public record AtOnce() implements Returning {
     @Override
     public Comeback comeback() {

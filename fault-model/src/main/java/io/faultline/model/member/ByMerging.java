@@ -9,9 +9,9 @@ import java.time.Duration;
 
 /// It compares all that it owned when it stopped with what others have, which is work for its node,
 /// and goes on when that is done.
-@Definition("when its node has worked for this long on each entity that it owned when it stopped")
+@Definition("after its node has merged every entity that the member owned when it stopped")
 public record ByMerging(
-        @Setting(value = "how long its node works on each entity", byDefault = "100us")
+        @Setting(value = "how long the node takes to merge one entity", byDefault = "100us")
                 Duration entity)
         implements Returning {
 

@@ -11,23 +11,27 @@ import java.time.Duration;
 /// Members tell each other that they are alive, and each counts those that it hears.
 @Shorthand("reaction")
 public record Contact(
-        @Setting("what a member does that does not hear from enough others") Reaction reaction,
+        @Setting("what a member does when it hears from too few members") Reaction reaction,
         @Setting(
-                        value = "the period at which members tell all others that they are alive",
+                        value = "the interval at which each member sends heartbeats to all others",
                         byDefault = "1s")
                 Duration heartbeat,
-        @Setting(value = "a member that is silent for longer is not counted", byDefault = "5s")
+        @Setting(
+                        value = "a member that is silent for longer than this is not counted",
+                        byDefault = "5s")
                 Duration silence,
         @Setting(
-                        value = "how many of all members must be heard, oneself included",
+                        value = "how many members a member must hear from, including itself",
                         byDefault = "strict-majority")
                 Quorum quorum,
-        @Setting(value = "which members it must hear again before it returns", byDefault = "quorum")
+        @Setting(
+                        value = "which members it must hear from again before it resumes",
+                        byDefault = "quorum")
                 Until until) {
 
     /// Who must be heard again before a member returns.
     public enum Until {
-        @Definition("as many members as are needed")
+        @Definition("enough members for a quorum")
         QUORUM,
         @Definition("all other members")
         ALL
@@ -35,8 +39,7 @@ public record Contact(
 
     public Contact {
         if (!heartbeat.isPositive() || heartbeat.compareTo(silence) >= 0) {
-            throw new IllegalArgumentException(
-                    "0 < heartbeat < silence must hold for members that listen to each other");
+            throw new IllegalArgumentException("0 < heartbeat < silence must hold");
         }
     }
 

@@ -16,29 +16,32 @@ import java.time.Duration;
 public record HealthChecks(
         @Setting(
                         value =
-                                "whether the answer waits in the `queue` of the node behind all"
-                                        + " other work, or is given `beside` it",
+                                "whether a health check waits in the node's `queue` behind all"
+                                        + " other work, or is handled `beside` it",
                         byDefault = "queue")
                 Path path,
-        @Setting(value = "the period at which a node is asked", byDefault = "10s") Duration period,
-        @Setting(value = "how long an answer may take", byDefault = "1s") Duration timeout,
+        @Setting(value = "the interval between health checks of a node", byDefault = "10s")
+                Duration period,
+        @Setting(value = "how long a response may take", byDefault = "1s") Duration timeout,
         @Setting(
-                        value = "how many answers in a row have to be missing until it is killed",
+                        value =
+                                "the number of consecutive failed checks after which the node is"
+                                        + " killed",
                         byDefault = "3")
                 int failures,
-        @Setting(value = "how long it takes until it runs again", byDefault = "1s")
+        @Setting(value = "how long a killed node takes to restart", byDefault = "1s")
                 Duration restart,
-        @Setting(value = "for how long after each start it is not asked", byDefault = "0s")
+        @Setting(value = "how long after each start a node is not checked", byDefault = "0s")
                 Duration grace)
         implements Part {
 
     /// Which way a question takes through a node.
     public enum Path {
         @Definition(
-                "in the queue of all work, as a request: a node that restores a checkpoint after a"
-                        + " start does not answer")
+                "in the node's work queue, like a request: a node that is restoring a checkpoint"
+                        + " after a start does not respond")
         QUEUE,
-        @Definition("beside that queue, as where a thread of its own answers")
+        @Definition("outside the work queue, as if by a dedicated thread")
         BESIDE
     }
 

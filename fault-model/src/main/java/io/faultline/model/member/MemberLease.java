@@ -10,19 +10,19 @@ import java.time.Duration;
 /// again and again. It measures that by its own clock, from when it asked.
 @Shorthand("reaction")
 public record MemberLease(
-        @Setting("what a member does whose lease is over") Reaction reaction,
-        @Setting(value = "the period at which it has its lease renewed", byDefault = "2s")
+        @Setting("what a member does when its lease expires") Reaction reaction,
+        @Setting(value = "the interval at which a member renews its lease", byDefault = "2s")
                 Duration renew,
         @Setting(
-                        value = "how long a lease lasts from when the member asked for it",
+                        value = "the duration of a lease, measured from the member's request",
                         byDefault = "9s")
                 Duration lasts) {
 
     public MemberLease {
         if (reaction == Reaction.PAUSE) {
             throw new IllegalArgumentException(
-                    "a member that pauses waits for others to come back, so pause is for noQuorum"
-                            + " and not for leaseOver");
+                    "the reaction to leaseOver must not be pause: a paused member waits for others"
+                            + " to return, so pause applies only to noQuorum");
         }
         if (!renew.isPositive() || renew.compareTo(lasts) >= 0) {
             throw new IllegalArgumentException("0 < renew < lasts must hold for a lease");

@@ -17,36 +17,35 @@ import java.util.stream.Stream;
 /// What nodes conclude from what they are told and from what they no longer hear: each gets a
 /// [Member], which may stop it.
 public record MemberSettings(
-        @Setting(
-                        "what a member does when it is told that it was declared failed; if left"
-                                + " out, nothing")
+        @Setting("what a member does when it learns that it was declared failed; default: nothing")
                 Optional<Reaction> declaredFailed,
         @Setting(
-                        "what it does when it does not hear from enough others; if left out, it"
-                                + " does not listen")
+                        "what a member does when it hears from too few members; default: members do"
+                                + " not monitor each other")
                 Optional<Contact> noQuorum,
-        @Setting("what it does when its lease is over; if left out, there is no lease")
+        @Setting("what a member does when its lease expires; default: no leases")
                 Optional<MemberLease> leaseOver,
-        @Setting(value = "how it returns", byDefault = "at-once") Returning returns,
+        @Setting(value = "when a stopped member resumes service", byDefault = "at-once")
+                Returning returns,
         @Setting(
-                        "how long a node is down whose member exits; if left out, until a recovery"
-                                + " or an operator starts it")
+                        "how long a node is down after its member exits; default: until a recovery"
+                                + " or an operator restarts it")
                 Optional<Duration> restart,
         @Setting(
-                        "how often a member may stop itself before it exits for good; no limit if"
-                                + " left out")
+                        "how many times a member may stop itself before it exits permanently;"
+                                + " default: unlimited")
                 Optional<Patience> patience)
         implements Part {
 
     public MemberSettings {
         if (declaredFailed.isEmpty() && noQuorum.isEmpty() && leaseOver.isEmpty()) {
             throw new IllegalArgumentException(
-                    "members need one of declaredFailed, noQuorum and leaseOver");
+                    "members must set at least one of declaredFailed, noQuorum and leaseOver");
         }
         if (declaredFailed.filter(reaction -> reaction == Reaction.PAUSE).isPresent()) {
             throw new IllegalArgumentException(
-                    "a member that pauses waits for others to come back, so pause is for noQuorum"
-                            + " and not for declaredFailed");
+                    "the reaction to declaredFailed must not be pause: a paused member waits for"
+                            + " others to return, so pause applies only to noQuorum");
         }
         restart.ifPresent(each -> Require.positive("restart", each));
     }

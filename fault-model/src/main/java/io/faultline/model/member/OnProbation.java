@@ -8,9 +8,10 @@ import io.faultline.model.observation.MemberObserved.Comeback;
 import java.time.Duration;
 
 /// It goes on when it has had no reason to stop for some time.
-@Definition("after a time without a reason to stop")
+@Definition("after a probation period with no reason to stop")
 public record OnProbation(
-        @Setting(value = "for how long it must have been well", byDefault = "10s") Duration well)
+        @Setting(value = "how long the member must have had no reason to stop", byDefault = "10s")
+                Duration well)
         implements Returning {
 
     public OnProbation {

@@ -10,9 +10,9 @@ import java.util.Queue;
 /// How often a member may have reason to stop. One time more, and it exits, whatever its reaction
 /// would be, and nothing starts it again.
 public record Patience(
-        @Setting("how often it may") int times,
-        @Setting("within what time") Duration within,
-        @Setting("for how long it stays away then; if left out, for good")
+        @Setting("how many times a member may stop itself") int times,
+        @Setting("the time window in which stops are counted") Duration within,
+        @Setting("how long a member stays down after it exceeds the limit; default: permanently")
                 Optional<Duration> away) {
 
     public Patience {

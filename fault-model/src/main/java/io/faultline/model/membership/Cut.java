@@ -14,13 +14,16 @@ import java.util.SortedMap;
 /// Source: Suresh, Malkhi, Gopalan, Porto Carreiro & Lokhandwala, _Stable and consistent membership
 /// at scale with Rapid_, [arXiv 1803.03620](https://arxiv.org/abs/1803.03620), 2018.
 public record Cut(
-        @Setting("on how many rings a member must be accused to leave") int high,
-        @Setting("from how many on the others wait until there are enough") int low) {
+        @Setting("the number of rings on which a member must be accused to be removed") int high,
+        @Setting(
+                        "the number of accusations at which a member defers the view change until"
+                                + " it reaches `high`")
+                int low) {
 
     public Cut {
         if (low < 1 || low > high) {
             throw new IllegalArgumentException(
-                    "low must be at least 1 and at most high, " + high + ", but was " + low);
+                    "low must be at least 1 and at most high, " + high + "; got " + low);
         }
     }
 

@@ -7,12 +7,12 @@ public enum CommitPolicy {
     /// Mohan, Lindsay and Obermarck, *Transaction management in the R\* distributed database
     /// management system*, ACM TODS 1986.
     @Definition(
-            "in two phases: the owner lets go when all have promised to do what it decides, and"
-                    + " repeats its decision until all have done so. What it has no record of was"
-                    + " aborted")
+            "two-phase commit: the owner releases the bucket once all participants have voted yes,"
+                + " and repeats its decision until all have applied it. A migration that it has no"
+                + " record of is presumed aborted")
     PRESUMED_ABORT,
     @Definition(
-            "in one: the owner lets go, sends the bucket, and takes it back if it hears nothing in"
-                    + " time")
+            "one phase: the owner releases the bucket, sends it, and takes it back if no response"
+                    + " arrives in time")
     RESTORE_ON_TIMEOUT
 }

@@ -18,44 +18,42 @@ import java.util.Optional;
 public record Migration(
         @Setting(
                         value =
-                                "how a bucket is handed over, and what its owner concludes from"
-                                        + " silence",
+                                "the protocol for transferring a bucket, which determines how the"
+                                        + " owner handles a missing response",
                         byDefault = "presumed-abort")
                 CommitPolicy policy,
         @Setting(
                         value =
-                                "how long a partition waits for an answer before it gives up, asks"
-                                        + " or tells again",
+                                "how long a shard waits for a response before it aborts, asks for"
+                                        + " the outcome or resends",
                         byDefault = "100ms")
                 Duration phase,
         @Setting(
-                        value = "how long an owner may take from the request to its decision",
+                        value = "the maximum time from the request to the owner's decision",
                         byDefault = "300ms")
                 Duration total,
         @Setting(
                         value =
-                                "how long a migration waits for another one of the same bucket"
-                                        + " before it tries again",
+                                "how long a migration waits before it retries, if another migration"
+                                        + " of the same bucket is in progress",
                         byDefault = "5ms")
                 Duration retry,
-        @Setting(value = "how often it tries again", byDefault = "10") int retries,
+        @Setting(value = "the maximum number of retries", byDefault = "10") int retries,
         @Setting(
                         value =
-                                "for how long a partition knows what it has handed over, so that a"
-                                        + " repeated request is told apart",
+                                "how long a shard remembers a completed transfer, to recognise"
+                                        + " duplicate requests",
                         byDefault = "5m")
                 Duration remember,
         @Setting(
-                        value =
-                                "how long it takes to store a copy and write down the promise that"
-                                        + " goes with it",
+                        value = "how long a participant takes to persist its copy and its vote",
                         byDefault = "0ms")
                 Distribution prepare,
-        @Setting(value = "how long an owner takes to write down its decision", byDefault = "0ms")
+        @Setting(value = "how long an owner takes to persist its decision", byDefault = "0ms")
                 Distribution write,
         @Setting(
-                        "how often each partition hands one of its buckets over to another, both"
-                                + " chosen at random; if left out, only the script has it do so")
+                        "the interval at which each shard transfers a random bucket to a random"
+                                + " other shard; default: only scripted migrations")
                 Optional<Distribution> every) {
 
     public Migration {

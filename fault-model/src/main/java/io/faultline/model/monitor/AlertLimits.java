@@ -9,34 +9,33 @@ import java.time.Duration;
 /// Beyond what a monitor raises alerts. All comparisons are strict; that the quorum is lost is an
 /// alert in any case.
 public record AlertLimits(
-        @Setting(value = "the maximum number of failed partitions", byDefault = "0") int failed,
-        @Setting(value = "the maximum number of suspected partitions", byDefault = "2")
-                int suspected,
+        @Setting(value = "the maximum number of failed shards", byDefault = "0") int failed,
+        @Setting(value = "the maximum number of suspected shards", byDefault = "2") int suspected,
         @Setting(
                         value =
-                                "the longest time that may pass from the first sign of a failure"
-                                        + " until it is found",
+                                "the maximum time from the first sign of a failure to its"
+                                        + " detection",
                         byDefault = "500ms")
                 Duration detection,
-        @Setting(value = "the longest time that a partition may be failed", byDefault = "5s")
+        @Setting(value = "the maximum time that a shard may remain failed", byDefault = "5s")
                 Duration recovery,
         @Setting(
-                        value = "the least share of finished attempts that should succeed",
+                        value = "the minimum fraction of finished recovery attempts that succeed",
                         byDefault = "90%")
                 Probability success,
         @Setting(value = "the maximum number of queued recoveries", byDefault = "5") int queued,
-        @Setting(value = "the least share of partitions that should be healthy", byDefault = "50%")
+        @Setting(value = "the minimum fraction of healthy shards", byDefault = "50%")
                 Probability healthy,
-        @Setting(value = "the maximum number of failed attempts", byDefault = "5")
+        @Setting(value = "the maximum number of failed recovery attempts", byDefault = "5")
                 int failedAttempts,
         @Setting(
-                        value = "the longest time that operations in flight may be waited for",
+                        value = "the maximum time spent waiting for in-flight operations",
                         byDefault = "5s")
                 Duration draining,
         @Setting(
                         value =
-                                "the least share of the polls remembered at which all should have"
-                                        + " been well",
+                                "the minimum fraction of retained samples in which the system was"
+                                        + " healthy",
                         byDefault = "0%")
                 Probability healthyPolls) {
 

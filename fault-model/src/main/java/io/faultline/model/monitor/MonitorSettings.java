@@ -12,22 +12,27 @@ import java.time.Duration;
 
 /// How the health of the system is watched.
 public record MonitorSettings(
-        @Setting(value = "the period at which a sample is taken", byDefault = "1s") Duration poll,
-        @Setting(value = "how many samples are remembered", byDefault = "100") int history,
+        @Setting(value = "the interval between samples", byDefault = "1s") Duration poll,
+        @Setting(value = "the number of samples retained", byDefault = "100") int history,
         @Setting(value = "the limits beyond which alerts are raised", byDefault = "{}")
                 AlertLimits limits,
         @Setting(
-                        value = "at how many polls in a row a limit is exceeded before its alert",
+                        value =
+                                "the number of consecutive samples that must exceed a limit to"
+                                        + " raise its alert",
                         byDefault = "1")
                 int raiseAfter,
         @Setting(
-                        value = "at how many polls in a row it must be clear before the alert ends",
+                        value =
+                                "the number of consecutive samples that must be clear to end the"
+                                        + " alert",
                         byDefault = "1")
                 int clearAfter,
         @Setting(
                         value =
-                                "how far within its limit is clear, as a share of the way from the"
-                                        + " limit to the best value",
+                                "hysteresis: how far inside its limit a value must be to count as"
+                                    + " clear, as a fraction of the distance from the limit to the"
+                                    + " best value",
                         byDefault = "0%")
                 Probability slack)
         implements Part {

@@ -12,93 +12,91 @@ import java.util.Set;
 
 /// The kinds of messages that nodes exchange.
 public enum MessageKind implements MessageType {
-    @Definition("partition → its watchers; member → members, controller: the sender is alive")
+    @Definition("shard → its watchers; member → members, controller: the sender is alive")
     HEARTBEAT(
             ONCE,
             Message.Heartbeat.class,
             Message.NumberedHeartbeat.class,
             Message.SignOfLife.class,
             Message.Renewal.class),
-    @Definition("partition → barrier: the partition has reached the barrier")
+    @Definition("shard → barrier: the shard has reached the barrier")
     BARRIER_ARRIVE(Message.BarrierArrive.class),
-    @Definition("barrier → partition: the round is over, complete or broken")
+    @Definition("barrier → shard: the round has ended, complete or broken")
     BARRIER_RELEASE(Message.BarrierRelease.class),
     @Definition(
-            "partition → coordinator: the partition has restarted and asks for its entities and"
-                    + " whether operations are paused; or, during a recovery, its node is there")
+            "shard → coordinator: the shard has restarted and asks for its entities and whether"
+                    + " operations are paused; or, during a recovery, its node is up")
     JOIN(Message.Join.class, Message.Pong.class),
     @Definition(
-            "partition → coordinator: the node has finished its work and stops; the partition is"
-                + " declared failed at once. The operating system sends it again although the node"
-                + " is down")
+            "shard → coordinator: the node has finished its work and is shutting down; the shard is"
+                + " declared failed immediately. The operating system retransmits the message even"
+                + " after the node is down")
     GOODBYE(Message.Goodbye.class),
-    @Definition("coordinator → partition: refuse operations, and answer when none is in flight")
+    @Definition("coordinator → shard: refuse operations, and respond when none is in flight")
     PAUSE(Message.Pause.class),
-    @Definition("partition → coordinator: no operation is in flight")
+    @Definition("shard → coordinator: no operation is in flight")
     QUIESCED(Message.Quiesced.class),
-    @Definition("coordinator → partition: accept operations again")
+    @Definition("coordinator → shard: accept operations again")
     RESUME(Message.Resume.class),
     @Definition(
-            "coordinator → partition: the number of entities, or the buckets, of the partition from"
-                    + " now on; or, during a recovery, a question whether the node is there")
+            "coordinator → shard: the shard's new entity count or buckets; or, during a recovery, a"
+                    + " check that the node is up")
     ASSIGN(
             Message.Ping.class,
             Message.Assign.class,
             Message.AssignBuckets.class,
             Message.StepDown.class,
             Message.AskForBuckets.class),
-    @Definition("coordinator → partition: send entities to another partition")
+    @Definition("coordinator → shard: send entities to another shard")
     TRANSFER_ORDER(CheckpointMessage.Restore.class, Message.TransferOrder.class),
-    @Definition(
-            "partition → partition: a batch of entities; or the writes to a bucket, or its"
-                    + " handover")
+    @Definition("shard → shard: a batch of entities, the writes to a bucket, or a bucket handover")
     TRANSFER(Message.Transfer.class, Message.HandOver.class, Message.Writes.class),
-    @Definition("partition → coordinator: a batch has been processed; or a list of stored buckets")
+    @Definition("shard → coordinator: a batch has been processed; or a list of stored buckets")
     TRANSFERRED(
             CheckpointMessage.Restored.class,
             Message.Transferred.class,
             Message.StoredBuckets.class),
     @Definition(
-            "watcher → coordinator's node: the finding about a partition: alive, suspect or"
+            "watcher → coordinator's node: the watcher's report on a shard: alive, suspect or"
                     + " confirm")
     TESTIMONY(Message.Testimony.class, Message.Vote.class),
     @Definition(
-            "watcher → coordinator's node: the watcher has restarted, and its earlier testimony is"
+            "watcher → coordinator's node: the watcher has restarted, so its earlier reports are"
                     + " void")
     WATCHING(Message.Watching.class),
     @Definition(
-            "coordinator's node → watcher: a partition was reported, or others heard from it:"
-                    + " testify at the next check")
+            "coordinator's node → watcher: a shard was reported, or others heard from it; report on"
+                    + " it at the next check")
     DOUBT(Message.Doubt.class),
     @Definition(
-            "coordinator's node → watcher: measure the silence of a partition from now on; earlier"
-                    + " testimony is void")
+            "coordinator's node → watcher: measure a shard's silence from now on; earlier reports"
+                    + " are void")
     MEASURE_AFRESH(Message.MeasureAfresh.class),
-    @Definition("partition → partition: a request to synchronise ghosts")
+    @Definition("shard → shard: a request to synchronise ghosts")
     GHOST_SYNC(Message.GhostSync.class),
-    @Definition("partition → partition: ghosts are synchronised")
+    @Definition("shard → shard: ghosts are synchronised")
     GHOST_ACK(Message.GhostAck.class),
-    @Definition("partition → coordinator: a neighbour has not answered in time")
+    @Definition("shard → coordinator: a neighbour did not respond in time")
     SYNC_FAILED(Message.SyncFailed.class),
-    @Definition("partition → coordinator: the neighbour has answered again")
+    @Definition("shard → coordinator: the neighbour is responding again")
     SYNC_SUCCEEDED(Message.SyncSucceeded.class),
-    @Definition("balancer → partition: a question for the number of entities")
+    @Definition("balancer → shard: a request for the number of entities")
     LOAD_REQUEST(Message.LoadRequest.class),
-    @Definition("partition → balancer: the number of entities, and whether operations are paused")
+    @Definition("shard → balancer: the number of entities, and whether operations are paused")
     LOAD_REPLY(Message.LoadReply.class),
-    @Definition("balancer → coordinator: move entities from one partition to another")
+    @Definition("balancer → coordinator: move entities from one shard to another")
     MOVE(Message.Move.class),
     @Definition("coordinator → balancer: the number of entities that were moved")
     MOVED(Message.Moved.class),
     @Definition(
-            "dependencies → partition: a partition on which the receiver depends came back: join"
-                    + " again, and confirm")
+            "dependencies → shard: a shard that the receiver depends on has returned; rejoin and"
+                    + " confirm")
     REJOIN(Message.Rejoin.class),
-    @Definition("partition → dependencies: the partition has joined again")
+    @Definition("shard → dependencies: the shard has rejoined")
     REJOINED(Message.Rejoined.class),
     @Definition(
-            "controller ↔ member: a declared failure or its end; a renewed lease; an objection; a"
-                    + " return as a new member")
+            "controller ↔ member: a failure is declared or cleared, a lease is renewed, a member"
+                    + " objects, or a member returns as new")
     MEMBERSHIP(
             Part.MEMBERS,
             RELIABLY,
@@ -107,10 +105,9 @@ public enum MessageKind implements MessageType {
             Message.Refutation.class,
             Message.Anew.class,
             SwimMessage.Sync.class),
-    @Definition("your actor → your actor: any content; a message may say that it is not reliable")
+    @Definition("custom actor → custom actor: any content; a message can declare itself unreliable")
     OWN,
-    @Definition(
-            "member → member: a request for a vote, or a question whether the member would vote so")
+    @Definition("member → member: a vote or pre-vote request")
     VOTE_REQUEST(
             Part.LEADERSHIP,
             ONCE,
@@ -119,8 +116,8 @@ public enum MessageKind implements MessageType {
     @Definition("member → member: yes or no, and the latest known term")
     VOTE(Part.LEADERSHIP, ONCE, LeadershipMessage.Vote.class),
     @Definition(
-            "leader → member: the sender leads in this term, or an entry for the log, which is sent"
-                    + " again until it arrives")
+            "leader → member: the sender is the leader in this term; or a log entry, which is"
+                    + " retransmitted until it arrives")
     LEADER_HEARTBEAT(
             Part.LEADERSHIP,
             ONCE,
@@ -128,98 +125,97 @@ public enum MessageKind implements MessageType {
             LeadershipMessage.LogEntry.class,
             LeadershipMessage.LeaderAnnounced.class),
     @Definition(
-            "member → leader: the heartbeat has arrived, and the latest known term; or an entry is"
-                    + " stored")
+            "member → leader: acknowledges a heartbeat, with the latest known term, or a stored"
+                    + " entry")
     LEADER_ACK(
             Part.LEADERSHIP,
             ONCE,
             LeadershipMessage.LeaderAck.class,
             LeadershipMessage.LogAck.class),
-    @Definition("member → member: the sender is there, and whether it leads")
+    @Definition("member → member: the sender is alive, and whether it is the leader")
     MEMBER_HEARTBEAT(Part.LEADERSHIP, ONCE, LeadershipMessage.MemberHeartbeat.class),
-    @Definition("member → lease store: a request to get or renew the lease")
+    @Definition("member → lease store: a request to acquire or renew the lease")
     LEASE_REQUEST(Part.LEADERSHIP, ONCE, LeadershipMessage.LeaseRequest.class),
-    @Definition("lease store → member: the owner of the lease")
+    @Definition("lease store → member: the holder of the lease")
     LEASE_ANSWER(Part.LEADERSHIP, ONCE, LeadershipMessage.LeaseAnswer.class),
-    @Definition("leader → member: a question for the state of the partitions")
+    @Definition("leader → member: a request for the state of the shards")
     STATE_REQUEST(Part.LEADERSHIP, RELIABLY, LeadershipMessage.StateRequest.class),
-    @Definition("member → leader: the state of the partitions")
+    @Definition("member → leader: the state of the shards")
     STATE_REPLY(Part.LEADERSHIP, RELIABLY, LeadershipMessage.StateReply.class),
-    @Definition("client → partition: an operation; not sent again once the client has given up")
+    @Definition("client → shard: an operation; not retransmitted once the client has given up")
     REQUEST(Part.CLIENTS, RELIABLY, ClientMessage.Request.class),
-    @Definition("partition → client: done or refused; not sent again once the client has given up")
+    @Definition(
+            "shard → client: completed or refused; not retransmitted once the client has given up")
     ANSWER(Part.CLIENTS, RELIABLY, ClientMessage.Answer.class),
-    @Definition(
-            "owner → partition: a copy of a bucket, and the question whether the partition can take"
-                    + " part")
+    @Definition("owner → shard: a copy of a bucket, and a request to vote on its migration")
     MIGRATION_PREPARE(Part.MIGRATION, ONCE, MigrationMessage.Prepare.class),
-    @Definition("partition → owner: yes, and the partition will do what the owner decides")
+    @Definition("shard → owner: a yes vote, which binds the shard to the owner's decision")
     MIGRATION_VOTE(Part.MIGRATION, ONCE, MigrationMessage.Promise.class),
-    @Definition("owner → partition: the bucket is handed over; repeated until all have answered")
-    MIGRATION_COMMIT(Part.MIGRATION, ONCE, MigrationMessage.Commit.class),
-    @Definition("owner → partition: the bucket is not handed over")
-    MIGRATION_ABORT(Part.MIGRATION, ONCE, MigrationMessage.Abort.class),
-    @Definition("partition → owner: the partition has done as decided")
-    MIGRATION_ACK(Part.MIGRATION, ONCE, MigrationMessage.Done.class),
-    @Definition("partition → owner: a question for the outcome; repeated until there is an answer")
-    MIGRATION_INQUIRY(Part.MIGRATION, ONCE, MigrationMessage.Inquiry.class),
-    @Definition("coordinator → partition: another partition is to be recovered")
-    RECOVERY_NOTE(Part.AGREEMENT, RELIABLY, Message.NoteRecovery.class),
-    @Definition("partition → coordinator: the partition has noted that")
-    RECOVERY_NOTED(Part.AGREEMENT, RELIABLY, Message.RecoveryNoted.class),
-    @Definition("scheduler → partition: a job to do")
-    JOB_START(Part.JOBS, RELIABLY, JobMessage.Start.class),
-    @Definition("scheduler → partition: a job that another partition does")
-    JOB_STOP(Part.JOBS, RELIABLY, JobMessage.Stop.class),
-    @Definition("partition → scheduler: it has started again, and asks for its jobs")
-    JOB_QUESTION(Part.JOBS, RELIABLY, JobMessage.Ask.class),
     @Definition(
-            "partition → its neighbours: the partition has done a slice of its work, and all before"
-                    + " it")
+            "owner → shard: the migration is committed; repeated until all participants have"
+                    + " acknowledged it")
+    MIGRATION_COMMIT(Part.MIGRATION, ONCE, MigrationMessage.Commit.class),
+    @Definition("owner → shard: the migration is aborted")
+    MIGRATION_ABORT(Part.MIGRATION, ONCE, MigrationMessage.Abort.class),
+    @Definition("shard → owner: the shard has applied the decision")
+    MIGRATION_ACK(Part.MIGRATION, ONCE, MigrationMessage.Done.class),
+    @Definition("shard → owner: a request for the outcome; repeated until a response arrives")
+    MIGRATION_INQUIRY(Part.MIGRATION, ONCE, MigrationMessage.Inquiry.class),
+    @Definition("coordinator → shard: another shard is about to be recovered")
+    RECOVERY_NOTE(Part.AGREEMENT, RELIABLY, Message.NoteRecovery.class),
+    @Definition("shard → coordinator: acknowledges the notice of a recovery")
+    RECOVERY_NOTED(Part.AGREEMENT, RELIABLY, Message.RecoveryNoted.class),
+    @Definition("scheduler → shard: start a job")
+    JOB_START(Part.JOBS, RELIABLY, JobMessage.Start.class),
+    @Definition("scheduler → shard: stop a job that another shard runs")
+    JOB_STOP(Part.JOBS, RELIABLY, JobMessage.Stop.class),
+    @Definition("shard → scheduler: the shard has restarted and asks for its jobs")
+    JOB_QUESTION(Part.JOBS, RELIABLY, JobMessage.Ask.class),
+    @Definition("shard → its neighbours: the shard has finished this slice and all earlier slices")
     SLICE_DONE(Part.LOCKSTEP, ONCE, Message.SliceDone.class),
-    @Definition("peer → peer: the sender is there")
+    @Definition("peer → peer: the sender is alive")
     PEER_HEARTBEAT(Part.PEERS, ONCE, PeerMessage.PeerHeartbeat.class),
-    @Definition("peer → peer: a question whether the receiver is there")
+    @Definition("peer → peer: a check that the receiver is alive")
     PEER_PROBE(Part.PEERS, ONCE, PeerMessage.PeerProbe.class),
-    @Definition("peer → the next peer: who takes part, as far as the sender knows")
+    @Definition("peer → the next peer: the sender's view of the membership")
     PEER_GOSSIP(Part.PEERS, ONCE, PeerMessage.PeerGossip.class),
-    @Definition("peer → peer: a third peer cheats")
+    @Definition("peer → peer: a third peer has cheated")
     PEER_STRIKE(Part.PEERS, ONCE, PeerMessage.PeerStrike.class),
     @Definition("peer → peer: the sender has added an operation to the log")
     PEER_OPERATION(Part.LOGS, ONCE, PeerMessage.PeerOperation.class),
-    @Definition(
-            "peer → peer: what the sender has in its log, and who takes part, as far as it knows")
+    @Definition("peer → peer: a summary of the sender's log, and its view of the membership")
     PEER_SUMMARY(Part.LOGS, ONCE, PeerMessage.PeerSummary.class),
-    @Definition("peer → peer: a request for what is missing in the log of the sender")
+    @Definition("peer → peer: a request for the entries missing from the sender's log")
     PEER_LOG_REQUEST(Part.LOGS, ONCE, PeerMessage.PeerLogRequest.class),
-    @Definition("peer → peer: what is missing")
+    @Definition("peer → peer: the missing log entries")
     PEER_LOG(Part.LOGS, ONCE, PeerMessage.PeerLog.class),
-    @Definition("member → member: what runs on the node of the sender")
+    @Definition("member → member: the units that run on the sender's node")
     REGISTRATION(Part.VIEWS, ONCE, LeadershipMessage.Registration.class),
-    @Definition("leader → member: what runs where")
+    @Definition("leader → member: the units that run on each node")
     TOPOLOGY_UPDATE(Part.VIEWS, ONCE, LeadershipMessage.TopologyUpdate.class),
-    @Definition("member → committee: a question whether something is to be done")
+    @Definition("member → committee: a proposal to vote on")
     PROPOSAL(Part.VIEWS, ONCE, LeadershipMessage.Proposal.class),
     @Definition("committee → member: yes or no")
     BALLOT(Part.VIEWS, ONCE, LeadershipMessage.Ballot.class),
     @Definition(
-            "client → partition: a new version of a key; not sent again once the client has given"
+            "client → shard: a new version of a key; not retransmitted once the client has given"
                     + " up")
     KEY_WRITE(Part.REPLICAS, RELIABLY),
     @Definition(
-            "client → partition: a question for a key; not sent again once the client has given up")
+            "client → shard: a request to read a key; not retransmitted once the client has given"
+                    + " up")
     KEY_READ(Part.REPLICAS, RELIABLY),
-    @Definition("partition → client: the version that the partition has now")
+    @Definition("shard → client: the shard's current version of the key")
     KEY_ANSWER(Part.REPLICAS, RELIABLY, ReplicaMessage.Answer.class),
-    @Definition("partition → partition: the versions of the keys that both have replicas of")
+    @Definition("shard → shard: the versions of the keys that both shards replicate")
     KEY_COMPARISON(Part.REPLICAS, RELIABLY, ReplicaMessage.Comparison.class),
-    @Definition("program → program: a segment of a TCP connection; the connection repeats it")
+    @Definition("program → program: a TCP segment; the connection handles retransmission")
     TCP(Part.PROGRAMS, RELIABLY, SocketMessage.Segment.class),
     @Definition("program → program: a UDP datagram")
     UDP(Part.PROGRAMS, ONCE, SocketMessage.Datagram.class, SocketMessage.PortUnreachable.class),
-    @Definition("watcher → partition: is the partition alive? A `heartbeat` as well")
+    @Definition("watcher → shard: a check that the shard is alive; also counts as a `heartbeat`")
     PROBE(ONCE),
-    @Definition("partition → watcher: it is. A `heartbeat` as well")
+    @Definition("shard → watcher: the response to a probe; also counts as a `heartbeat`")
     PROBE_ANSWER(ONCE);
 
     /// Every kind; probes and their answers are heartbeats as well.

@@ -11,22 +11,25 @@ import java.util.Map;
 /// are never lost.
 public record NetworkSettings(
         @Setting(
-                        value = "one-way latency between two nodes whose regions say nothing else",
+                        value =
+                                "the one-way latency between two nodes, unless one is configured"
+                                        + " for their regions",
                         byDefault = "0ms")
                 Distribution latency,
         @Setting(
-                        "measured round-trip times between regions, by row and column; half of one"
-                                + " is the latency of one way, and a pair given one way round only"
-                                + " counts for both")
+                        "a matrix of measured round-trip times between regions; the one-way latency"
+                                + " is half the round trip, and a pair given in only one direction"
+                                + " applies to both")
                 Map<String, Map<String, Duration>> roundTrips,
         @Setting(value = "added to the latency of every message", byDefault = "0ms")
                 Distribution jitter,
-        @Setting(value = "the share of messages that are lost", byDefault = "0%") Probability loss,
+        @Setting(value = "the probability that a message is lost", byDefault = "0%")
+                Probability loss,
         @Setting(
                         value =
-                                "how long a lost message of a reliable channel waits to be sent"
-                                        + " again, twice as long each time; heartbeats are not sent"
-                                        + " again",
+                                "the retransmission timeout for a lost message on a reliable"
+                                        + " channel, doubled on each attempt; heartbeats are not"
+                                        + " retransmitted",
                         byDefault = "200ms")
                 Duration retransmit) {
 

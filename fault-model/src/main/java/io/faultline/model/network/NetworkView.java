@@ -33,9 +33,9 @@ public record NetworkView(SortedMap<Integer, Entry> entries) {
 
     /// What becomes of two views.
     public enum Merge {
-        @Definition("a peer that was ever seen stays for ever")
+        @Definition("a peer that has been seen is never removed")
         GROW_ONLY,
-        @Definition("what is newer wins, so that a peer can leave")
+        @Definition("the newer entry wins, so a peer can leave")
         VERSIONED
     }
 

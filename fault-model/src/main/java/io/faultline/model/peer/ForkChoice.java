@@ -8,9 +8,9 @@ import java.util.SortedMap;
 
 /// Which log stays if peers that were separated have different ones.
 public enum ForkChoice {
-    @Definition("the longest; of several, that of most peers")
+    @Definition("the longest log; ties go to the log that most peers hold")
     SEQUENCE_FIRST,
-    @Definition("that of most peers; of several, the longest")
+    @Definition("the log that most peers hold; ties go to the longest")
     MAJORITY_FIRST;
 
     /// Whose log stays.

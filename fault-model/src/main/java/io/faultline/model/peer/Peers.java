@@ -17,36 +17,46 @@ import java.util.Optional;
 /// Nodes look after themselves: each finds out who is missing, and does something about it, without
 /// a coordinator.
 public record Peers(
-        @Setting(value = "the period at which a peer says that it is there", byDefault = "5s")
+        @Setting(value = "the interval between each peer's heartbeats", byDefault = "5s")
                 Duration heartbeat,
-        @Setting(value = "after which silence a peer is missing", byDefault = "15s")
+        @Setting(
+                        value = "how long a peer may be silent before it is considered missing",
+                        byDefault = "15s")
                 Duration silence,
         @Setting(value = "how many peers must be heard from", byDefault = "bft067") Quorum quorum,
-        @Setting(value = "how often a peer looks whether too many are missing", byDefault = "10s")
-                Duration detect,
-        @Setting(value = "how often it looks whether a remedy has helped", byDefault = "5s")
-                Duration manage,
-        @Setting(value = "how long a remedy may take", byDefault = "5m") Duration limit,
-        @Setting(value = "how many remedies are tried", byDefault = "3") int attempts,
         @Setting(
                         value =
-                                "whether only more than half of all go on without the others; if"
-                                        + " not, exactly half do, too",
+                                "the interval at which a peer checks whether too many peers are"
+                                        + " missing",
+                        byDefault = "10s")
+                Duration detect,
+        @Setting(
+                        value = "the interval at which a peer checks whether a remedy has worked",
+                        byDefault = "5s")
+                Duration manage,
+        @Setting(value = "the timeout for one remedy", byDefault = "5m") Duration limit,
+        @Setting(value = "the maximum number of remedies to try", byDefault = "3") int attempts,
+        @Setting(
+                        value =
+                                "whether more than half of all peers are required to continue"
+                                        + " without the others; otherwise exactly half is enough",
                         byDefault = "false")
                 boolean strictMajority,
-        @Setting(value = "how often a peer may cheat before others exclude it", byDefault = "3")
-                int strikes,
-        @Setting("for how long a strike counts; for ever if left out") Optional<Duration> retention,
         @Setting(
-                        "the period at which a peer tells the next one who takes part; if left out,"
-                                + " it does not")
+                        value = "how many times a peer may cheat before the others exclude it",
+                        byDefault = "3")
+                int strikes,
+        @Setting("how long a strike counts against a peer; default: forever")
+                Optional<Duration> retention,
+        @Setting(
+                        "the interval at which a peer sends its membership view to the next peer;"
+                                + " default: no gossip")
                 Optional<Duration> gossip,
-        @Setting(value = "what becomes of two views of who takes part", byDefault = "grow-only")
+        @Setting(value = "how two membership views are merged", byDefault = "grow-only")
                 NetworkView.Merge merge,
         @Setting(value = "whether peers know each other from the start", byDefault = "true")
                 boolean introduced,
-        @Setting("operations that peers do together; if left out, there are none")
-                Optional<SharedLog> log)
+        @Setting("a log of operations shared by the peers; default: none") Optional<SharedLog> log)
         implements Part {
 
     public Peers {

@@ -19,31 +19,35 @@ import java.util.Optional;
 /// What foresees the failures is an [Oracle], which is as good as it is said to be: it shows what
 /// any predictor of that quality is worth. An [OwnPredictor] knows only what nodes measure.
 public record Prediction(
-        @Setting(value = "how often each node looks at what is foreseen", byDefault = "1m")
+        @Setting(
+                        value = "the interval at which each node checks for predicted failures",
+                        byDefault = "1m")
                 Duration interval,
-        @Setting(value = "how long before a failure it can be foreseen", byDefault = "1h")
+        @Setting(value = "how far in advance a failure can be predicted", byDefault = "1h")
                 Duration horizon,
-        @Setting(value = "a node moves if a failure is more likely than this", byDefault = "80%")
+        @Setting(
+                        value = "a node moves if the predicted probability of failure exceeds this",
+                        byDefault = "80%")
                 Probability threshold,
-        @Setting(value = "how likely a failure is called that is foreseen", byDefault = "90%")
+        @Setting(value = "the probability reported for a predicted failure", byDefault = "90%")
                 Probability score,
-        @Setting(value = "which share of the failures is foreseen", byDefault = "100%")
+        @Setting(value = "the fraction of failures that are predicted", byDefault = "100%")
                 Probability recall,
         @Setting(
                         value =
-                                "which share of what is foreseen comes true; the rest are false"
-                                        + " alarms",
+                                "the fraction of predictions that are correct; the rest are false"
+                                        + " positives",
                         byDefault = "100%")
                 Probability precision,
         @Setting(value = "how long before a failure it is predicted", byDefault = "10m")
                 Distribution lead,
         @Setting(
-                        "how long a node moves, and refuses operations meanwhile; as long as the"
-                                + " recovery phase `redistributing` if left out")
+                        "how long a node takes to move, during which it refuses operations;"
+                                + " default: the duration of the recovery phase `redistributing`")
                 Optional<Distribution> takes,
         @Setting(
-                        "what foresees failures from what nodes measure, a class of your own; an"
-                                + " oracle of the quality above if left out")
+                        "a custom class that predicts failures from node measurements; default: an"
+                                + " oracle with the configured `recall` and `precision`")
                 Optional<OwnPredictor> predictor)
         implements Part {
 
@@ -52,12 +56,13 @@ public record Prediction(
         Require.positive("horizon", horizon);
         if (precision.value() == 0) {
             throw new IllegalArgumentException(
-                    "precision must be more than 0%, since there would be no end of false alarms");
+                    "precision must be above 0%; otherwise the number of false positives is"
+                            + " infinite");
         }
         if (predictor.isPresent() && recall.value() * precision.value() < 1) {
             throw new IllegalArgumentException(
-                    "recall and precision are those of the oracle; a predictor shows its own, so"
-                            + " leave them out");
+                    "recall and precision must not be set with a predictor, because they apply only"
+                            + " to the oracle; remove them");
         }
     }
 

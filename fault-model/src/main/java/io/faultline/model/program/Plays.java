@@ -6,7 +6,8 @@ import io.faultline.model.cluster.Node;
 import io.faultline.model.fault.OwnRole;
 
 /// The role of nodes on which a program [plays][Machine#play] it, such as that of the leader.
-public record Plays(@Setting("what programs call it") String role) implements OwnRole {
+public record Plays(@Setting("the name of the role, as programs use it") String role)
+        implements OwnRole {
 
     @Override
     public boolean isPlayedBy(Node node, World world) {

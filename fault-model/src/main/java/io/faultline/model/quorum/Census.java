@@ -6,27 +6,33 @@ import io.faultline.model.Setting;
 /// Who is counted when the coordinator asks whether there is a quorum.
 public record Census(
         @Setting(
-                        value = "what a suspected partition counts as until it is cleared or fails",
+                        value =
+                                "how a suspected shard is counted until it is cleared or declared"
+                                        + " failed",
                         byDefault = "inactive")
                 Suspected suspected,
-        @Setting(value = "of how many partitions the active ones are a share", byDefault = "static")
+        @Setting(
+                        value = "the set of shards from which the quorum size is computed",
+                        byDefault = "static")
                 Denominator denominator) {
 
     /// What a suspected partition counts as.
     public enum Suspected {
-        @Definition("a suspected partition counts as lost, so suspicion alone can cost the quorum")
+        @Definition(
+                "a suspected shard counts as inactive, so suspicion alone can cause a loss of"
+                        + " quorum")
         INACTIVE,
-        @Definition("a suspected partition counts until it has failed")
+        @Definition("a suspected shard counts as active until it is declared failed")
         ACTIVE
     }
 
     /// Of how many partitions there must be a quorum.
     public enum Denominator {
-        @Definition("of all partitions that were configured")
+        @Definition("all configured shards")
         STATIC,
         @Definition(
-                "of those that have not failed, so every group of a split network ends up as a"
-                        + " quorum of itself")
+                "only the shards that have not been declared failed, so each side of a network"
+                        + " split eventually forms its own quorum")
         VIEW
     }
 

@@ -5,8 +5,9 @@ import io.faultline.model.Require;
 import io.faultline.model.Setting;
 
 /// The same number whatever the size of the system.
-@Definition("`members`, however many partitions there are")
-public record Fixed(@Setting("how many must be active") int members) implements Quorum {
+@Definition("`members` shards, regardless of the total")
+public record Fixed(@Setting("the number of shards that must be active") int members)
+        implements Quorum {
 
     public Fixed {
         Require.atLeast(1, "members", members);

@@ -3,7 +3,7 @@ package io.faultline.model.quorum;
 import io.faultline.model.Definition;
 
 /// Half of all partitions or more. When an even number splits into equal halves, both are quorums.
-@Definition("⌈n / 2⌉ of n partitions, so that two halves are quorums side by side")
+@Definition("⌈n / 2⌉ of n shards, so two halves can both have a quorum")
 public record HalfOrMore() implements Quorum {
     @Override
     public int needed(int total) {

@@ -7,9 +7,10 @@ import java.util.List;
 
 /// The partition meets the others at a barrier and goes on where it was; no entity moves.
 @Definition(
-        "the partition meets the others at a barrier and continues where it was; no entity moves")
+        "the shard synchronises with the others at a barrier and resumes where it left off; no"
+                + " entities move")
 public record BarrierSync(
-        @Setting(value = "the meeting at the barrier", byDefault = "{}") Step sync)
+        @Setting(value = "the barrier synchronisation step", byDefault = "{}") Step sync)
         implements Strategy {
 
     @Override

@@ -12,18 +12,23 @@ import java.util.Optional;
 /// What holds recoveries back, beside how many may run at once. Those that are held back go on as
 /// soon as they may, in the order in which they came.
 public record BrakeSettings(
-        @Setting("in how many recoveries one node may take part at once; in any number if left out")
-                Optional<Integer> perNode,
-        @Setting("how many recoveries may begin in a time; as many as there are if left out")
-                Optional<Rate> rate,
-        @Setting(value = "how many of them may begin together", byDefault = "1") int burst,
         @Setting(
-                        value = "the least share of partitions that must be alive for any to begin",
+                        "the maximum number of concurrent recoveries that involve one node;"
+                                + " default: unlimited")
+                Optional<Integer> perNode,
+        @Setting("the maximum rate at which recoveries start; default: unlimited")
+                Optional<Rate> rate,
+        @Setting(value = "the number of recoveries that may start in one burst", byDefault = "1")
+                int burst,
+        @Setting(
+                        value =
+                                "the minimum fraction of shards that must be alive for a recovery"
+                                        + " to start",
                         byDefault = "0%")
                 Probability alive,
         @Setting(
-                        "a rack, zone or region of which no partition is alive is not recovered; if"
-                                + " left out, any is")
+                        "skips recovery in a rack, zone or region in which no shard is alive;"
+                                + " default: no domain is skipped")
                 Optional<Domain> notWhole) {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -32,7 +37,7 @@ public record BrakeSettings(
         perNode.ifPresent(each -> Require.atLeast(1, "perNode", each));
         Require.atLeast(1, "burst", burst);
         if (burst > 1 && rate.isEmpty()) {
-            throw new IllegalArgumentException("burst needs a rate");
+            throw new IllegalArgumentException("burst requires rate");
         }
     }
 

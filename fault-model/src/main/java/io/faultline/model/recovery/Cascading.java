@@ -8,11 +8,11 @@ import java.util.List;
 /// The cheap way first: a meeting at the barrier, then a transfer of state from a replica, then a
 /// full rebuild, which is what [Phased] does.
 @Definition(
-        "`attempts` meetings at the barrier, then `attempts` transfers of state from a replica,"
-                + " then `attempts` of `phased`, without waits between them")
+        "up to `attempts` barrier synchronisations, then `attempts` state transfers from a replica,"
+                + " then `attempts` `phased` recoveries, with no backoff between them")
 public record Cascading(
-        @Setting(value = "the meeting at the barrier", byDefault = "{}") Step sync,
-        @Setting(value = "the transfer of state", byDefault = "{}") Step transfer)
+        @Setting(value = "the barrier synchronisation step", byDefault = "{}") Step sync,
+        @Setting(value = "the state transfer step", byDefault = "{}") Step transfer)
         implements Strategy {
 
     @Override

@@ -225,8 +225,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     @NonEvent
     public void appoint(long term) {
         mandate.ifPresent(held -> {
-            throw new IllegalStateException(
-                    this + " already holds the mandate of term " + held.term());
+            throw new IllegalStateException(this + " is already the leader in term " + held.term());
         });
         var given =
                 new Mandate(

@@ -12,26 +12,28 @@ import java.util.Optional;
 
 /// Standbys take over for good: those that have replicas of the buckets of a failed partition are
 /// promoted, and it starts again as a standby of theirs.
-@Definition("standbys take over for good, and the partition is one when it is back")
+@Definition("standbys take over permanently, and the failed shard returns as a standby")
 public record Failover(
         @Setting(
-                        value = "how long a standby takes from the failure on until it serves",
+                        value = "the time from the failure until a standby serves requests",
                         byDefault = "5s")
                 Distribution promote,
         @Setting(
                         value =
-                                "how long after a partition has taken over no other takes over from"
-                                        + " it",
+                                "how long after a shard takes over before another shard may take"
+                                        + " over from it",
                         byDefault = "5m")
                 Duration cooldown,
         @Setting(
-                        value = "how the failed partition is kept from serving beside the standby",
+                        value =
+                                "how the failed shard is prevented from serving at the same time as"
+                                        + " the standby",
                         byDefault = "epoch")
                 Fencing fencing,
         @Setting(
                         value =
-                                "whether the recovery lasts until the failed partition is back as a"
-                                        + " standby, and not only until the standby serves",
+                                "whether the recovery lasts until the failed shard returns as a"
+                                        + " standby, rather than until the standby serves",
                         byDefault = "false")
                 boolean awaitsReturn)
         implements Strategy {
@@ -60,12 +62,12 @@ public record Failover(
     /// it may only have been paused.
     public enum Fencing {
         @Definition(
-                "the failed partition is told to serve nothing as soon as it has failed. It hears"
-                        + " that before it does anything else when it continues")
+                "the shard is told to stop serving as soon as it is declared failed. When it"
+                        + " resumes, it handles this message before anything else")
         EPOCH,
         @Definition(
-                "the failed partition is told nothing, and serves beside the standby until its node"
-                        + " starts again")
+                "the failed shard is not notified, and serves alongside the standby until its node"
+                        + " restarts")
         NONE
     }
 }

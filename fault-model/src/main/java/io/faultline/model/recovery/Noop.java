@@ -8,8 +8,9 @@ import io.faultline.model.Setting;
 import java.util.List;
 
 /// Nothing is done but to wait, which succeeds.
-@Definition("nothing, which succeeds")
-public record Noop(@Setting(value = "how long it takes", byDefault = "0ms") Distribution delay)
+@Definition("the recovery does nothing and succeeds")
+public record Noop(
+        @Setting(value = "how long the recovery takes", byDefault = "0ms") Distribution delay)
         implements Strategy {
 
     @Override

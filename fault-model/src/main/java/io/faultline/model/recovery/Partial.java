@@ -7,13 +7,14 @@ import io.faultline.model.Setting;
 /// A share of its entities comes back, in as much less time. The others are out of service until an
 /// operator asks for another recovery.
 @Definition(
-        "a share of its entities comes back, in as much less time. The others are out of service"
-                + " until an operator asks for another recovery")
-public record Partial(@Setting("which share comes back") Probability share) implements Scope {
+        "a fraction of the shard's entities is recovered, in proportionally less time. The rest are"
+                + " unavailable until an operator requests another recovery")
+public record Partial(@Setting("the fraction of entities that is recovered") Probability share)
+        implements Scope {
 
     public Partial {
         if (share.value() == 0) {
-            throw new IllegalArgumentException("share must be more than 0%");
+            throw new IllegalArgumentException("share must be above 0%");
         }
     }
 

@@ -5,12 +5,15 @@ import io.faultline.model.Setting;
 
 /// How long the phases of an attempt take.
 public record PhaseDurations(
-        @Setting(value = "to make sure that the partition is gone", byDefault = "50ms")
+        @Setting(value = "the time to confirm that the shard has failed", byDefault = "50ms")
                 Distribution detecting,
-        @Setting(value = "to move its entities to the survivors", byDefault = "100ms")
+        @Setting(
+                        value = "the time to move the shard's entities to the surviving shards",
+                        byDefault = "100ms")
                 Distribution redistributing,
-        @Setting(value = "to level the load", byDefault = "75ms") Distribution rebalancing,
-        @Setting(value = "to check that nothing was lost or duplicated", byDefault = "0ms")
+        @Setting(value = "the time to balance the load", byDefault = "75ms")
+                Distribution rebalancing,
+        @Setting(value = "the time to check that nothing was lost or duplicated", byDefault = "0ms")
                 Distribution validating) {
 
     Distribution of(RecoveryPhase phase) {

@@ -6,7 +6,9 @@ import java.util.List;
 
 /// The survivors take over the entities, and the partition gets its share back: everything as the
 /// settings of the phases say.
-@Definition("survivors take over the entities, and the partition gets its share back")
+@Definition(
+        "the surviving shards take over the entities, then the recovered shard gets its part of"
+                + " them back")
 public record Phased() implements Strategy {
 
     @Override

@@ -17,7 +17,10 @@ public record Prevention(PartitionId partition, SimTime from, SimTime until) {
     public Prevention {
         if (!from.isBefore(until)) {
             throw new IllegalArgumentException(
-                    "a prevention ends after it begins, and not at " + until + " and " + from);
+                    "a prevention must end after it begins; got a start of "
+                            + from
+                            + " and an end of "
+                            + until);
         }
     }
 

@@ -13,100 +13,108 @@ import java.util.Optional;
 
 /// How failed partitions are recovered.
 public record RecoverySettings(
-        @Setting(value = "what an attempt consists of", byDefault = "phased") Strategy strategy,
-        @Setting(value = "how long the phases take", byDefault = "{}") PhaseDurations phases,
-        @Setting(value = "the probability that a phase fails, drawn at its end", byDefault = "0%")
+        @Setting(value = "what a recovery attempt does", byDefault = "phased") Strategy strategy,
+        @Setting(value = "the duration of each phase", byDefault = "{}") PhaseDurations phases,
+        @Setting(
+                        value = "the probability that a phase fails, sampled when the phase ends",
+                        byDefault = "0%")
                 Probability phaseFailure,
-        @Setting(value = "how long an attempt may take from its first phase on", byDefault = "30s")
+        @Setting(
+                        value =
+                                "the timeout for an attempt, measured from the start of its first"
+                                        + " phase",
+                        byDefault = "30s")
                 Duration timeout,
-        @Setting(value = "how long the partition's node may take to answer", byDefault = "5s")
+        @Setting(value = "how long the shard's node may take to respond", byDefault = "5s")
                 Duration answerTimeout,
         @Setting(value = "how many recoveries may run at once", byDefault = "2") int maxConcurrent,
         @Setting(
-                        value = "what happens to recoveries that come when all slots are taken",
+                        value = "what happens to a new recovery when all slots are taken",
                         byDefault = "queue")
                 Contention contention,
         @Setting(
                         value =
-                                "whether a majority of the partitions has to note that a recovery"
-                                    + " begins (`majority`), or each step that concerns its slot"
+                                "whether a majority of the shards must acknowledge the start of a"
+                                    + " recovery (`majority`), or every step that affects its slot"
                                     + " (`each-step`)",
                         byDefault = "none")
                 Agreement agreement,
-        @Setting("how long a recovery waits for a slot; as long as it takes if left out")
+        @Setting("how long a recovery waits for a slot; default: no timeout")
                 Optional<Duration> lockTimeout,
         @Setting(
-                        value = "what happens to a recovery that has waited too long",
+                        value = "what happens to a recovery when `lockTimeout` expires",
                         byDefault = "put-off")
                 OnLockTimeout onLockTimeout,
         @Setting(
                         value =
-                                "whether a recovery whose node does not answer keeps its slot"
-                                        + " although others wait for one",
+                                "whether a recovery whose node does not respond keeps its slot"
+                                        + " while other recoveries are waiting",
                         byDefault = "false")
                 boolean keepsPermit,
         @Setting(
                         value =
-                                "how many attempts are made in all, by each level of the strategy;"
-                                        + " `unlimited` never leaves the first level",
+                                "the total number of attempts at each level of the strategy; with"
+                                        + " `unlimited`, recovery stays at the first level",
                         byDefault = "3")
                 @Unlimited
                 int attempts,
-        @Setting(value = "the waits between attempts", byDefault = "{}") Backoff backoff,
+        @Setting(value = "the delays between attempts", byDefault = "{}") Backoff backoff,
         @Setting(
                         value =
-                                "which partitions refuse operations during a recovery: the one that"
-                                        + " has `failed`, or `all`",
+                                "which shards refuse operations during a recovery: the `failed`"
+                                        + " shard, or `all`",
                         byDefault = "failed")
                 Stops stops,
         @Setting(
                         value =
-                                "which nodes recoveries start: `nothing`, those that have `crashed`"
-                                        + " unless it is said how long they are down, or `any` that"
-                                        + " has crashed",
+                                "which nodes a recovery restarts: `nothing`, nodes that have"
+                                        + " `crashed` with no specified downtime, or `any` crashed"
+                                        + " node",
                         byDefault = "nothing")
                 Starts starts,
         @Setting(
                         value =
-                                "how recoveries that overlap share the pause of operations, where"
-                                        + " they stop all",
+                                "how overlapping recoveries share the pause of operations, with"
+                                        + " `stops: all`",
                         byDefault = "counted")
                 PauseSharing pause,
-        @Setting(value = "how long operations in flight are waited for", byDefault = "5s")
+        @Setting(value = "how long a recovery waits for in-flight operations", byDefault = "5s")
                 Duration pauseTimeout,
-        @Setting(value = "what happens if they are in flight even then", byDefault = "proceed")
-                OnPauseTimeout onPauseTimeout,
         @Setting(
                         value =
-                                "which recoveries count as being in progress when the quorum is"
-                                        + " judged",
+                                "what happens if operations are still in flight after"
+                                        + " `pauseTimeout`",
+                        byDefault = "proceed")
+                OnPauseTimeout onPauseTimeout,
+        @Setting(
+                        value = "which recoveries count as in progress when the quorum is checked",
                         byDefault = "holders-and-waiters")
                 InProgress inProgress,
         @Setting(value = "when queued recoveries are started", byDefault = "every-return")
                 Drain drain,
         @Setting(
                         value =
-                                "whether partitions that were left to an operator because there was"
-                                        + " no quorum are recovered once there is one",
+                                "whether shards that were escalated to an operator for lack of a"
+                                        + " quorum are recovered once the quorum returns",
                         byDefault = "false")
                 boolean requeueEscalated,
         @Setting(
-                        "over how many survivors the entities of a failed partition are spread, the"
-                                + " next ones by rank; over all if left out")
+                        "the number of surviving shards, next by rank, that receive a failed"
+                                + " shard's entities; default: all")
                 Optional<Integer> spread,
-        @Setting(value = "how much of a partition comes back at a time", byDefault = "whole")
+        @Setting(value = "how much of a shard is recovered at a time", byDefault = "whole")
                 Scope scope,
-        @Setting("what it costs to move entities; if left out, nothing")
+        @Setting("the cost of moving entities; default: no cost")
                 Optional<TransferSettings> transfer,
         @Setting(
                         value =
-                                "whether `rebalancing` is the time of one round of ⌈log₂ P⌉, as in"
-                                        + " a butterfly of P partitions",
+                                "whether `rebalancing` is the time for each of ⌈log₂ P⌉ rounds, as"
+                                        + " in a butterfly exchange among P shards",
                         byDefault = "false")
                 boolean rebalancingPerRound,
         @Setting(
-                        "how recoveries are throttled to protect the rest of the system; if left"
-                                + " out, not at all")
+                        "how recoveries are throttled to protect the rest of the system; default:"
+                                + " no throttling")
                 Optional<BrakeSettings> brakes) {
 
     /// The value of [#attempts] that stands for `unlimited`.
@@ -117,7 +125,8 @@ public record RecoverySettings(
         Require.atLeast(1, "attempts", attempts);
         if (brakes.isPresent() && contention == Contention.COLLIDE) {
             throw new IllegalArgumentException(
-                    "brakes have recoveries wait in line, so contention must be queue");
+                    "contention must be queue if brakes is set, because throttled recoveries wait"
+                            + " in a queue");
         }
         spread.ifPresent(each -> Require.atLeast(1, "spread", each));
         lockTimeout.ifPresent(each -> Require.notNegative("lockTimeout", each));
@@ -126,8 +135,8 @@ public record RecoverySettings(
                 .filter(failover -> failover.promote().min() >= timeout.toNanos())
                 .isPresent()) {
             throw new IllegalArgumentException(
-                    "timeout must be longer than a standby takes to be promoted, or else no"
-                            + " failover succeeds");
+                    "timeout must be longer than the time to promote a standby; otherwise no"
+                            + " failover can succeed");
         }
         Require.positive("timeout", timeout);
         Require.positive("answerTimeout", answerTimeout);
@@ -155,51 +164,52 @@ public record RecoverySettings(
         @Definition("the controller alone decides")
         NONE,
         @Definition(
-                "a majority of all partitions has to note it. So a controller that is cut off from"
-                        + " them, or that they no longer obey, recovers none")
+                "a majority of all shards must acknowledge the start of a recovery, so a controller"
+                    + " that is cut off from them, or that they no longer follow, cannot recover"
+                    + " any shard")
         MAJORITY,
         @Definition(
-                "a majority of all partitions has to note each step, which takes effect one round"
-                    + " trip later: what the quorum allows, a request for a permit, and the return"
-                    + " of one")
+                "a majority of all shards must acknowledge each step, which takes effect one round"
+                    + " trip later. The steps are the quorum check, the request for a slot and its"
+                    + " release")
         EACH_STEP
     }
 
     /// What becomes of recoveries that come when there are not permits enough.
     public enum Contention {
-        @Definition("recoveries wait in the order in which they came")
+        @Definition("recoveries wait in order of arrival")
         QUEUE,
         @Definition(
-                "if more recoveries come at one instant than there are permits, all of these"
-                        + " attempts fail, as when several proposers outbid each other")
+                "if more recoveries start at the same instant than there are slots, all of these"
+                        + " attempts fail, like duelling proposers")
         COLLIDE
     }
 
     /// When recoveries that were put off are started, provided that there is a quorum.
     public enum Drain {
         @Definition(
-                "whenever a partition becomes healthy again, for whatever reason, and when a"
-                        + " recovery has been given up")
+                "whenever a shard becomes healthy again for any reason, and when a recovery is"
+                        + " abandoned")
         EVERY_RETURN,
         @Definition(
-                "only when a recovery has succeeded. A quorum that comes back otherwise goes"
+                "only when a recovery succeeds. If the quorum returns in any other way, it goes"
                         + " unnoticed")
         AFTER_SUCCESS
     }
 
     /// Which recoveries count as being in progress when the quorum is judged.
     public enum InProgress {
-        @Definition("recoveries that run and those that wait for their turn")
+        @Definition("running recoveries and those waiting for a slot")
         HOLDERS_AND_WAITERS,
-        @Definition("recoveries that run")
+        @Definition("running recoveries only")
         HOLDERS
     }
 
     /// What becomes of a recovery that has waited for its turn too long.
     public enum OnLockTimeout {
-        @Definition("the recovery is put off like one without a quorum")
+        @Definition("the recovery is deferred, as if there were no quorum")
         PUT_OFF,
-        @Definition("the attempt has failed, and the recovery tries again later")
+        @Definition("the attempt fails, and the recovery retries later")
         RETRY
     }
 
@@ -214,25 +224,25 @@ public record RecoverySettings(
     /// How recoveries that overlap share the pause of operations.
     public enum PauseSharing {
         @Definition(
-                "the first recovery to enter begins the pause, later ones wait along, and the last"
-                        + " one to leave ends it")
+                "reference counting: the first recovery starts the pause, later ones also wait for"
+                        + " it, and the last to finish ends it")
         COUNTED,
         @Definition(
-                "a single flag: a recovery that finds it set does not wait, and the first one to"
-                        + " leave clears it for all")
+                "a single flag: a recovery that finds it set does not wait, and the first recovery"
+                        + " to finish clears it for all")
         FLAG
     }
 
     /// Which nodes recoveries start, by way of something that runs on their machines: a supervisor,
     /// or an operator of Kubernetes.
     public enum Starts {
-        @Definition("no node: it stays down until its fault is over, or an operator starts it")
+        @Definition("none: a node stays down until its fault ends or an operator restarts it")
         NOTHING,
-        @Definition("nodes that have crashed, unless the fault says how long they are down")
+        @Definition("crashed nodes, unless the fault specifies their downtime")
         CRASHED,
         @Definition(
-                "nodes that have crashed, even if the fault says how long they are down; that is"
-                        + " then the latest end")
+                "crashed nodes, even if the fault specifies their downtime, which then becomes an"
+                        + " upper bound")
         ANY;
 
         /// Whether they start any node.
@@ -248,10 +258,9 @@ public record RecoverySettings(
 
     /// Who refuses operations while a partition is recovered.
     public enum Stops {
-        @Definition("the partition that has failed, if it can be told: all others go on")
+        @Definition("the failed shard, if it can be reached; all other shards continue")
         FAILED,
-        @Definition(
-                "all partitions. Operations in flight are waited for before the recovery begins")
+        @Definition("all shards. The recovery waits for in-flight operations before it begins")
         ALL
     }
 }

@@ -95,12 +95,12 @@ interface Redistribution {
 
     /// A batch has arrived. If it comes again it counts no more.
     default void transferred(Message.Transferred batch) {
-        throw new IllegalArgumentException("nothing is moved, but there was " + batch);
+        throw new IllegalArgumentException("no transfer is in progress; got " + batch);
     }
 
     /// A partition says which buckets it stores.
     default void stored(Message.StoredBuckets stored) {
-        throw new IllegalArgumentException("there are no buckets, but there was " + stored);
+        throw new IllegalArgumentException("the topology has no buckets; got " + stored);
     }
 
     /// A partition has started again: what it was sent is lost, and so is what it was to send.

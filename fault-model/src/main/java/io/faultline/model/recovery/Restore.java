@@ -11,13 +11,12 @@ import java.util.List;
 
 /// The partition goes back to a checkpoint on the disk of its node, and loses what came after it;
 /// no entity moves.
-@Definition(
-        "the partition goes back to a checkpoint and loses what it did after that; no entity moves")
+@Definition("the shard rolls back to a checkpoint and loses all later work; no entities move")
 public record Restore(
         @Setting(value = "how checkpoints are written and read", byDefault = "{}")
                 CheckpointSettings checkpoints,
         @Setting(
-                        value = "how long an attempt may take, in place of that of the recovery",
+                        value = "the timeout for an attempt; overrides the recovery's `timeout`",
                         byDefault = "5m")
                 Duration timeout)
         implements Strategy {

@@ -7,13 +7,13 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 
 /// So many of its entities come back at a time, and the next ones after them.
-@Definition("`batch` of its entities come back at a time, and the next ones after them")
+@Definition("the shard's entities are recovered `batch` at a time")
 public record Rolling(
-        @Setting("how many entities come back at a time") int batch,
+        @Setting("the number of entities recovered at a time") int batch,
         @Setting(
                         value =
-                                "how long operations go on between two batches; if 0, they are"
-                                        + " paused until the last one is back",
+                                "how long operations resume between batches; with 0, they stay"
+                                        + " paused until the last batch is recovered",
                         byDefault = "0ms")
                 Duration gap)
         implements Scope {

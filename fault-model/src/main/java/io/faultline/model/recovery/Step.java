@@ -7,8 +7,10 @@ import io.faultline.model.Setting;
 
 /// A level of a strategy that consists of one step only.
 public record Step(
-        @Setting(value = "how long it takes", byDefault = "0ms") Distribution takes,
-        @Setting(value = "the probability that it fails, drawn at its end", byDefault = "0%")
+        @Setting(value = "how long the step takes", byDefault = "0ms") Distribution takes,
+        @Setting(
+                        value = "the probability that the step fails, sampled when it ends",
+                        byDefault = "0%")
                 Probability failure) {
 
     private static final Distribution NO_TIME = new Constant(0);

@@ -10,16 +10,18 @@ import java.time.Duration;
 
 /// What it costs to move entities from node to node.
 public record TransferSettings(
-        @Setting(value = "how large an entity is", byDefault = "1KB") Bytes entitySize,
+        @Setting(value = "the size of one entity", byDefault = "1KB") Bytes entitySize,
         @Setting(
-                        value = "how fast a node sends entities, one batch after another",
+                        value = "the bandwidth at which a node sends entities, one batch at a time",
                         byDefault = "100MB/s")
                 Bandwidth bandwidth,
         @Setting(
-                        value = "how long the receiving node works on each entity, in its queue",
+                        value =
+                                "the time that the receiving node spends on each entity, in its"
+                                        + " work queue",
                         byDefault = "10us")
                 Duration ingest,
-        @Setting(value = "how many entities are sent at once", byDefault = "100") int batch) {
+        @Setting(value = "the number of entities per batch", byDefault = "100") int batch) {
 
     /// What moving costs if nothing else is said.
     static final TransferSettings NOTHING =

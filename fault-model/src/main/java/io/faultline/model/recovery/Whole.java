@@ -3,7 +3,7 @@ package io.faultline.model.recovery;
 import io.faultline.model.Definition;
 
 /// All of its entities come back together.
-@Definition("all entities of a partition come back together")
+@Definition("all of a shard's entities are recovered at once")
 public record Whole() implements Scope {
 
     @Override

@@ -6,6 +6,6 @@ import io.faultline.model.Definition;
 public enum Asked {
     @Definition("all replicas")
     ALL,
-    @Definition("as many replicas as have to answer, chosen at random")
+    @Definition("only as many replicas as must respond, chosen at random")
     ENOUGH
 }

@@ -4,14 +4,13 @@ import io.faultline.model.Definition;
 
 /// Which partitions have the replicas of a key.
 public enum Placement {
-    @Definition("partitions that follow each other by rank")
+    @Definition("shards with consecutive ranks")
     IN_ORDER,
     @Definition(
-            "any partitions. If many nodes are lost at once, some key has probably lost all its"
-                    + " replicas")
+            "random shards. If many nodes fail at once, some key probably loses all its replicas")
     RANDOM,
     @Definition(
-            "one of few fixed sets of partitions. That is less likely to lose anything, but loses"
-                    + " more at a time")
+            "one of a few fixed sets of shards. Data loss is less likely, but larger when it"
+                    + " happens")
     COPYSETS
 }

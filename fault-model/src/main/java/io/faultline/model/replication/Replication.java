@@ -24,56 +24,56 @@ import java.util.stream.IntStream;
 /// Keys that several partitions store alike, and none owns. Clients write and read them by asking
 /// several, and go by the first answers.
 public record Replication(
-        @Setting(value = "how many replicas a key has", byDefault = "3") int factor,
-        @Setting(value = "how many keys there are", byDefault = "100") int keys,
+        @Setting(value = "the number of replicas of each key", byDefault = "3") int factor,
+        @Setting(value = "the number of keys", byDefault = "100") int keys,
         @Setting(
                         value =
-                                "which partitions have the replicas of a key: `in-order`, `random`"
-                                        + " or `copysets`",
+                                "which shards hold a key's replicas: `in-order`, `random` or"
+                                        + " `copysets`",
                         byDefault = "in-order")
                 Placement placement,
         @Setting(
-                        "with `copysets`, over how many others the replicas of a partition's keys"
-                                + " are spread; as few as can be if left out")
+                        "with `copysets`, the number of other shards that hold replicas of one"
+                                + " shard's keys; default: as few as possible")
                 Optional<Integer> scatter,
         @Setting(
-                        "the domains over which the replicas of a key are spread: `rack`, `zone` or"
-                                + " `region`; if left out, only their nodes differ")
+                        "the failure domains across which a key's replicas are spread: `rack`,"
+                                + " `zone` or `region`; default: distinct nodes only")
                 Optional<Domain> apart,
         @Setting(
                         value =
-                                "how many replicas have to confirm a write: `one`, `two`, `quorum`"
+                                "how many replicas must acknowledge a write: `one`, `two`, `quorum`"
                                         + " or `all`",
                         byDefault = "quorum")
                 Consistency write,
         @Setting(
-                        value = "how many replicas have to answer a read; as for `write`",
+                        value =
+                                "how many replicas must respond to a read; takes the same values as"
+                                        + " `write`",
                         byDefault = "quorum")
                 Consistency read,
         @Setting(
                         value =
-                                "whom clients ask: `all` replicas, or `enough` for what they want,"
-                                        + " chosen at random",
+                                "which replicas a client contacts: `all`, or just `enough` for the"
+                                        + " consistency level, chosen at random",
                         byDefault = "all")
                 Asked ask,
-        @Setting("how many writes there are; only those of the script if left out")
-                Optional<Rate> writes,
-        @Setting("how many reads there are; only those of the script if left out")
-                Optional<Rate> reads,
-        @Setting(value = "how long clients wait for answers", byDefault = "1s") Duration timeout,
-        @Setting(value = "how long a node works on each request", byDefault = "0ms")
+        @Setting("the rate of writes; default: only scripted writes") Optional<Rate> writes,
+        @Setting("the rate of reads; default: only scripted reads") Optional<Rate> reads,
+        @Setting(value = "how long clients wait for responses", byDefault = "1s") Duration timeout,
+        @Setting(value = "the time that a node spends on each request", byDefault = "0ms")
                 Distribution service,
         @Setting(
                         value =
-                                "whether replicas that a read finds to be old get what is newer in"
-                                        + " other answers",
+                                "whether a read updates the stale replicas that it finds with the"
+                                        + " newest version returned",
                         byDefault = "false")
                 boolean readRepair,
         @Setting(
-                        "the period at which each partition compares its replicas with those of"
-                                + " another, and both take what is newer; never if left out")
+                        "the anti-entropy interval: each shard compares its replicas with another"
+                                + " shard's, and both keep the newer versions; default: never")
                 Optional<Duration> compare,
-        @Setting("how replicas store a write before they confirm it; at once if left out")
+        @Setting("how replicas persist a write before they acknowledge it; default: instantly")
                 Optional<Flush> flush)
         implements Part {
 
@@ -81,18 +81,19 @@ public record Replication(
         Require.atLeast(1, "factor", factor);
         Require.atLeast(1, "keys", keys);
         if (factor < 2 && (write == Consistency.TWO || read == Consistency.TWO)) {
-            throw new IllegalArgumentException("two replicas cannot answer if factor is 1");
+            throw new IllegalArgumentException(
+                    "factor must be at least 2 if two replicas must respond");
         }
         if (scatter.isPresent()
                 && (placement != Placement.COPYSETS || factor < 2 || scatter.get() < factor - 1)) {
             throw new IllegalArgumentException(
-                    "scatter needs placement: copysets, and is at least factor - 1, but was "
+                    "scatter must be at least factor - 1, and requires placement: copysets; got "
                             + scatter.get());
         }
         Require.positive("timeout", timeout);
         if (compare.filter(period -> !period.isPositive()).isPresent()) {
             throw new IllegalArgumentException(
-                    "compare must be longer than 0; leave it out for never");
+                    "compare must be longer than 0; omit it to disable anti-entropy");
         }
     }
 

@@ -11,8 +11,8 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.List;
 
 /// Partitions reach the barrier.
-@Definition("partitions reach the barrier")
-public record Arrive(@Setting("the partitions that arrive") List<PartitionId> partitions)
+@Definition("shards reach the barrier")
+public record Arrive(@Setting("the shards that arrive") List<PartitionId> partitions)
         implements Action {
 
     public Arrive {

@@ -13,16 +13,16 @@ import java.util.List;
 
 /// All members go by another view at once, as if they had agreed on it. It needs a detector that
 /// finds views.
-@Definition("all members go by another view at once, as if they had agreed on it")
+@Definition("all members switch to a new view immediately, as if they had agreed on it")
 public record ChangeView(
-        @Setting("the nodes that are members no longer; one that is none is ignored")
-                List<NodeId> left,
-        @Setting("the nodes that are members from now on") List<NodeId> joined)
+        @Setting("the nodes that leave the view; non-members are ignored") List<NodeId> left,
+        @Setting("the nodes that join the view") List<NodeId> joined)
         implements Action {
 
     public ChangeView {
         if (left.isEmpty() && joined.isEmpty()) {
-            throw new IllegalArgumentException("change-view needs nodes that left or joined");
+            throw new IllegalArgumentException(
+                    "change-view must list at least one node in left or joined");
         }
     }
 

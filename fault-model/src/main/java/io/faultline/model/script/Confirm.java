@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// Partitions are taken to be failed, as if a failure detector had said so.
-@Definition("partitions are declared failed, as if a failure detector had said so")
+@Definition("shards are declared failed, as if by a failure detector")
 public record Confirm(
-        @Setting("the partitions that are declared failed") List<PartitionId> partitions,
-        @Setting("the handler that does so; the coordinator if left out") Optional<String> by)
+        @Setting("the shards that are declared failed") List<PartitionId> partitions,
+        @Setting("the handler that declares them failed; default: the coordinator")
+                Optional<String> by)
         implements Action {
 
     public Confirm {

@@ -9,17 +9,19 @@ import io.faultline.model.observation.PeerObserved.Trouble;
 import java.util.List;
 
 /// A peer is told that others are in trouble.
-@Definition("a peer is told that others are in trouble")
+@Definition("a peer is notified of a problem with other peers")
 public record Incident(
-        @Setting("the node that is told") NodeId by,
-        @Setting("what is wrong") Trouble trouble,
-        @Setting("the nodes in trouble") List<NodeId> nodes,
-        @Setting(value = "whether no remedy comes to an end", byDefault = "false") boolean stuck)
+        @Setting("the node that is notified") NodeId by,
+        @Setting("the kind of problem") Trouble trouble,
+        @Setting("the affected nodes") List<NodeId> nodes,
+        @Setting(value = "whether every remedy hangs instead of completing", byDefault = "false")
+                boolean stuck)
         implements Action {
 
     public Incident {
         if (nodes.isEmpty() || nodes.contains(by)) {
-            throw new IllegalArgumentException("an incident needs other nodes than " + by);
+            throw new IllegalArgumentException(
+                    "an incident must list one or more nodes, not including " + by);
         }
     }
 

@@ -7,18 +7,20 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.PartitionId;
 
 /// A partition is asked to hand a bucket over to another.
-@Definition("a partition is to hand a bucket over to another")
+@Definition("a shard is asked to transfer a bucket to another shard")
 public record Migrate(
-        @Setting("the number of the bucket, from 0") int bucket,
-        @Setting("the partition that is to hand it over") PartitionId from,
-        @Setting("the partition that is to have it") PartitionId to)
+        @Setting("the index of the bucket, starting at 0") int bucket,
+        @Setting("the source shard") PartitionId from,
+        @Setting("the destination shard") PartitionId to)
         implements Action {
 
     public Migrate {
         Require.notNegative("bucket", bucket);
         if (from.equals(to)) {
             throw new IllegalArgumentException(
-                    "a bucket is handed over to another partition, but both were " + from);
+                    "a bucket must migrate to a different shard; got "
+                            + from
+                            + " as both source and destination");
         }
     }
 

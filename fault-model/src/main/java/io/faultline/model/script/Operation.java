@@ -8,10 +8,12 @@ import io.faultline.model.cluster.PartitionId;
 import java.time.Duration;
 
 /// A client asks a partition for one operation.
-@Definition("a client asks a partition for one operation: one of the workload, if there is any")
+@Definition(
+        "a client sends one operation to a shard; it is an operation of the workload, if there is"
+                + " one")
 public record Operation(
-        @Setting("the partition that is asked") PartitionId partition,
-        @Setting("how long it takes") Duration service)
+        @Setting("the shard that receives the operation") PartitionId partition,
+        @Setting("how long the operation takes") Duration service)
         implements Action {
 
     @Override

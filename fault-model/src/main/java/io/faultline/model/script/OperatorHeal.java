@@ -8,8 +8,8 @@ import io.faultline.model.cluster.PartitionId;
 /// An operator repairs a partition by hand, starting its node again if it is down, and declares it
 /// healthy. Nothing comes of it while the node is wiped or in an outage of stated length, since it
 /// cannot be started.
-@Definition("an operator starts the node if it is down, and declares the partition healthy")
-public record OperatorHeal(@Setting("the partition that is healed") PartitionId partition)
+@Definition("an operator starts the node if it is down, and declares the shard healthy")
+public record OperatorHeal(@Setting("the shard that is healed") PartitionId partition)
         implements Action {
 
     @Override

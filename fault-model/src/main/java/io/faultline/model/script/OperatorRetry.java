@@ -6,8 +6,8 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.PartitionId;
 
 /// An operator asks for another recovery of a failed partition.
-@Definition("an operator requests another recovery of a failed partition")
-public record OperatorRetry(@Setting("the partition that is recovered") PartitionId partition)
+@Definition("an operator requests another recovery of a failed shard")
+public record OperatorRetry(@Setting("the shard that is recovered") PartitionId partition)
         implements Action {
 
     @Override

@@ -14,15 +14,19 @@ import java.time.Duration;
 /// A member asks the committee of its view whether something shall be done. It needs leadership by
 /// views, with a committee.
 @Definition(
-        "a member asks the committee whether something is to be done, which is then done after"
+        "a member submits a proposal to the committee; if accepted, it is carried out after"
                 + " `later`")
 public record Propose(
-        @Setting("the node of the member that asks") NodeId by,
+        @Setting("the node of the proposing member") NodeId by,
         @Setting(
-                        value = "whether it should be done: so vote all members that do not lie",
+                        value =
+                                "whether the proposal is valid; all honest members vote"
+                                        + " accordingly",
                         byDefault = "true")
                 boolean sound,
-        @Setting(value = "how long after the decision it is done", byDefault = "0ms")
+        @Setting(
+                        value = "the time from the decision until the proposal is carried out",
+                        byDefault = "0ms")
                 Duration later)
         implements Action {
 

@@ -8,7 +8,7 @@ import io.faultline.model.replication.Replica;
 
 /// A client reads a key.
 @Definition("a client reads a key")
-public record ReadKey(@Setting("the number of the key, from 0") int key) implements Action {
+public record ReadKey(@Setting("the index of the key, starting at 0") int key) implements Action {
 
     public ReadKey {
         Require.notNegative("key", key);

@@ -12,10 +12,11 @@ import java.util.List;
 
 /// A member registers what runs on its node, in place of what did before. It needs leadership by
 /// views, with a registry.
-@Definition("a member registers what runs on its node, in place of what did before")
+@Definition(
+        "a member registers the units that run on its node, replacing its previous registration")
 public record Register(
         @Setting("the node of the member") NodeId node,
-        @Setting("the names of what runs there; nothing if left out") List<String> units)
+        @Setting("the names of the units that run on the node; default: none") List<String> units)
         implements Action {
 
     @Override

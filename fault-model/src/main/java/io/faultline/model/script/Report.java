@@ -12,11 +12,12 @@ import io.faultline.model.observation.Observed.ReportKind;
 import java.util.List;
 
 /// It is reported that partitions failed to do their part.
-@Definition("partitions are reported for a missed barrier or a failed synchronisation")
+@Definition("shards are reported for a missed barrier or a failed synchronisation")
 public record Report(
-        @Setting("the partitions that are reported") List<PartitionId> partitions,
-        @Setting(value = "what they failed at", byDefault = "barrier-timeout") ReportKind kind,
-        @Setting(value = "how many such reports come in", byDefault = "1") int times)
+        @Setting("the shards that are reported") List<PartitionId> partitions,
+        @Setting(value = "the kind of failure that is reported", byDefault = "barrier-timeout")
+                ReportKind kind,
+        @Setting(value = "the number of reports", byDefault = "1") int times)
         implements Action {
 
     public Report {

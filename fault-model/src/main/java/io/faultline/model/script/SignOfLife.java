@@ -12,9 +12,10 @@ import java.util.List;
 
 /// Partitions are heard from, which speaks for them: what was reported of them so far counts no
 /// more, and suspicion ends.
-@Definition("partitions are heard from: earlier reports no longer count, and suspicion ends")
-public record SignOfLife(
-        @Setting("the partitions that are heard from") List<PartitionId> partitions)
+@Definition(
+        "a sign of life arrives from shards: earlier reports are discarded, and any suspicion is"
+                + " cleared")
+public record SignOfLife(@Setting("the shards that are heard from") List<PartitionId> partitions)
         implements Action {
 
     public SignOfLife {

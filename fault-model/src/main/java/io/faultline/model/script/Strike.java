@@ -6,15 +6,15 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 
 /// A peer sees that another one cheats, and tells the others.
-@Definition("a peer sees that another one cheats, and tells the others")
+@Definition("a peer catches another peer cheating and notifies the others")
 public record Strike(
-        @Setting("the node that sees it") NodeId by,
-        @Setting("the node that cheats") NodeId against)
+        @Setting("the accusing node") NodeId by, @Setting("the accused node") NodeId against)
         implements Action {
 
     public Strike {
         if (by.equals(against)) {
-            throw new IllegalArgumentException("a peer accuses others, but both were " + by);
+            throw new IllegalArgumentException(
+                    "a peer must not accuse itself; got " + by + " as both accuser and accused");
         }
     }
 

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// Partitions come to be suspected, as if a failure detector had said so.
-@Definition("partitions are suspected, as if a failure detector had said so")
+@Definition("shards are suspected, as if by a failure detector")
 public record Suspect(
-        @Setting("the partitions that are suspected") List<PartitionId> partitions,
-        @Setting("the handler that suspects them; the coordinator if left out") Optional<String> by)
+        @Setting("the shards that are suspected") List<PartitionId> partitions,
+        @Setting("the handler that suspects them; default: the coordinator") Optional<String> by)
         implements Action {
 
     public Suspect {

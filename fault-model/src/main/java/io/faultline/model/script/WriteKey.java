@@ -8,7 +8,7 @@ import io.faultline.model.replication.Replica;
 
 /// A client writes a key.
 @Definition("a client writes a key")
-public record WriteKey(@Setting("the number of the key, from 0") int key) implements Action {
+public record WriteKey(@Setting("the index of the key, starting at 0") int key) implements Action {
 
     public WriteKey {
         Require.notNegative("key", key);

@@ -4,8 +4,8 @@ import io.faultline.model.Definition;
 
 /// When the next operation arrives.
 public enum Arrivals {
-    @Definition("after a random time, as in a Poisson process")
+    @Definition("at random intervals, as a Poisson process")
     RANDOM,
-    @Definition("always after the same time, as from a timer")
+    @Definition("at fixed intervals")
     REGULAR
 }

@@ -7,15 +7,18 @@ import java.time.Duration;
 
 /// When clients in one place stop asking a partition that fails them, and how they try again.
 public record BreakerSettings(
-        @Setting(value = "after how many failures in a row it opens", byDefault = "5") int failures,
         @Setting(
-                        value = "how long it stays open before requests are sent on trial",
+                        value = "the number of consecutive failures that opens the circuit breaker",
+                        byDefault = "5")
+                int failures,
+        @Setting(
+                        value = "how long the breaker stays open before it allows trial requests",
                         byDefault = "60s")
                 Duration reset,
         @Setting(
                         value =
-                                "how many requests are sent on trial; it closes when all have"
-                                        + " succeeded, and opens again when one fails",
+                                "the number of trial requests; the breaker closes if all succeed,"
+                                        + " and reopens if one fails",
                         byDefault = "3")
                 int trials) {
 

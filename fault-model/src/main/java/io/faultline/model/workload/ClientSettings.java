@@ -9,26 +9,34 @@ import java.util.Optional;
 
 /// Clients that send requests over the network, and lose patience.
 public record ClientSettings(
-        @Setting(value = "how long a client waits for an answer each time", byDefault = "1s")
+        @Setting(
+                        value = "how long a client waits for the response to each attempt",
+                        byDefault = "1s")
                 Duration timeout,
-        @Setting(value = "how often it asks again before it gives up", byDefault = "0") int retries,
-        @Setting("how long it waits before it asks again; not at all if left out")
-                Optional<Backoff> backoff,
-        @Setting("how often clients in one place may ask a partition again; always if left out")
+        @Setting(value = "how many times a client retries before it gives up", byDefault = "0")
+                int retries,
+        @Setting("the delay before a retry; default: no delay") Optional<Backoff> backoff,
+        @Setting(
+                        "limits the retries that the clients in one location send to a shard;"
+                                + " default: unlimited")
                 Optional<RetryBudget> budget,
         @Setting(
-                        "how long it waits for an answer before it sends the same request once more"
-                                + " and takes the first answer; it does not if left out")
+                        "how long a client waits before it sends a duplicate request and uses the"
+                                + " first response; default: no hedging")
                 Optional<Duration> hedge,
         @Setting(
-                        "how many users ask each partition; each thinks between an answer and the"
-                                + " next request. If left out, requests do not wait for answers")
+                        "the number of users per shard in a closed loop, each with a think time"
+                                + " between a response and its next request; default: open loop, in"
+                                + " which requests do not wait for responses")
                 Optional<Integer> users,
-        @Setting("when clients in one place stop asking a partition; never if left out")
+        @Setting(
+                        "a circuit breaker that stops the clients in one location from calling a"
+                                + " shard; default: none")
                 Optional<BreakerSettings> breaker,
         @Setting(
-                        "how many requests of clients in one place may wait for a partition at"
-                                + " once; more fail at once. Any number if left out")
+                        "the maximum number of outstanding requests from the clients in one"
+                            + " location to a shard; further requests fail immediately; default:"
+                            + " unlimited")
                 Optional<Integer> bulkhead) {
 
     public ClientSettings {

@@ -9,8 +9,9 @@ import java.util.Optional;
 
 /// Clients ask at another rate from a time on.
 public record RateChange(
-        @Setting("from when on, counted from the beginning of chaos") Duration at,
-        @Setting("how many operations arrive at each partition from then on; none if left out")
+        @Setting("when the new rate takes effect, measured from the start of the chaos phase")
+                Duration at,
+        @Setting("the new arrival rate of operations at each shard; default: no operations")
                 Optional<Rate> rate) {
 
     public RateChange {

@@ -7,9 +7,9 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 
 /// It asks the same partition again, until it is served or the node is down.
-@Definition("it asks the same partition again, until it is served or the node is down")
+@Definition("the client retries on the same shard until it is served or the node is down")
 public record Retry(
-        @Setting(value = "how long it waits each time", byDefault = "50ms") Duration after)
+        @Setting(value = "the delay before each retry", byDefault = "50ms") Duration after)
         implements OnReject {
 
     public Retry {

@@ -9,8 +9,11 @@ import io.faultline.model.Shorthand;
 /// earns a share of a repetition.
 @Shorthand("share")
 public record RetryBudget(
-        @Setting("how many retries there may be for each request") Probability share,
-        @Setting(value = "how many of them can be saved up", byDefault = "10") int saved) {
+        @Setting("the number of retries allowed per request") Probability share,
+        @Setting(
+                        value = "the maximum number of unused retries that can accumulate",
+                        byDefault = "10")
+                int saved) {
 
     public RetryBudget {
         Require.atLeast(1, "saved", saved);

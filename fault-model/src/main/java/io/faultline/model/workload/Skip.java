@@ -3,5 +3,5 @@ package io.faultline.model.workload;
 import io.faultline.model.Definition;
 
 /// It gives up.
-@Definition("it gives up")
+@Definition("the client gives up")
 public record Skip() implements OnReject {}

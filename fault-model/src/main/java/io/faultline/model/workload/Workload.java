@@ -24,28 +24,33 @@ import java.util.function.LongSupplier;
 
 /// The operations that clients ask of each partition.
 public record Workload(
-        @Setting("how many operations arrive at each partition on average") Rate rate,
-        @Setting("how long a node needs for one") Distribution service,
-        @Setting(value = "how a node serves them", byDefault = "queue") Discipline discipline,
-        @Setting(value = "what a client does that is refused", byDefault = "skip")
+        @Setting("the mean arrival rate of operations at each shard") Rate rate,
+        @Setting("how long a node takes to serve one operation") Distribution service,
+        @Setting(value = "how a node schedules operations", byDefault = "queue")
+                Discipline discipline,
+        @Setting(value = "what a client does when its operation is refused", byDefault = "skip")
                 OnReject onReject,
         @Setting(
-                        value = "the share of operations that write; `refuse-writes` refuses these",
+                        value =
+                                "the fraction of operations that are writes, which `refuse-writes`"
+                                        + " refuses",
                         byDefault = "100%")
                 Probability writes,
-        @Setting("other rates, each from a time on") List<RateChange> schedule,
-        @Setting("workers for operations alone, in place of the discipline; none if left out")
+        @Setting("rate changes, each taking effect at a given time") List<RateChange> schedule,
+        @Setting(
+                        "a worker pool dedicated to operations, used instead of `discipline`;"
+                                + " default: none")
                 Optional<Workers> workers,
         @Setting(
-                        "the regions, zones, racks or nodes where clients are, as many at each;"
-                                + " where the coordinator is if left out")
+                        "the regions, zones, racks or nodes where clients are located, in equal"
+                                + " numbers; default: the coordinator's location")
                 List<String> from,
         @Setting(
-                        "clients that send requests over the network and time out; if left out,"
-                                + " they wait for ever")
+                        "clients that send requests over the network and time out; default: clients"
+                                + " wait indefinitely")
                 Optional<ClientSettings> clients,
-        @Setting(value = "when the next operation arrives", byDefault = "random") Arrivals arrivals,
-        @Setting("how nodes store what operations write before these are done; at once if left out")
+        @Setting(value = "how arrivals are spaced in time", byDefault = "random") Arrivals arrivals,
+        @Setting("how nodes persist writes before an operation completes; default: instantly")
                 Optional<Flush> flush)
         implements Part {
 
@@ -55,7 +60,7 @@ public record Workload(
         for (int i = 1; i < schedule.size(); i++) {
             if (schedule.get(i).at().compareTo(schedule.get(i - 1).at()) <= 0) {
                 throw new IllegalArgumentException(
-                        "schedule must go forward in time, but has %sms after %sms"
+                        "schedule must be in chronological order; got %sms after %sms"
                                 .formatted(
                                         schedule.get(i).at().toMillis(),
                                         schedule.get(i - 1).at().toMillis()));
@@ -63,16 +68,17 @@ public record Workload(
         }
         if (workers.isPresent() && discipline == Discipline.CONCURRENT) {
             throw new IllegalArgumentException(
-                    "operations are served by workers or concurrently, not both; leave one out");
+                    "workers must not be combined with concurrent operations; remove one of the"
+                            + " two");
         }
         if (clients.isPresent() && !(onReject instanceof Skip)) {
             throw new IllegalArgumentException(
-                    "onReject is for clients that wait for ever; say how often these ask again in"
-                            + " clients.retries");
+                    "onReject applies only to clients without a timeout; set clients.retries"
+                            + " instead");
         }
         if (clients.isEmpty() && workers.filter(Workers::dropExpired).isPresent()) {
             throw new IllegalArgumentException(
-                    "dropExpired needs clients that lose patience; say when in clients.timeout");
+                    "dropExpired requires clients that time out; set clients.timeout");
         }
     }
 
@@ -138,6 +144,6 @@ public record Workload(
                 .nodeAt(place)
                 .map(context::node)
                 .orElseThrow(
-                        () -> new IllegalArgumentException("there is no place '" + place + "'"));
+                        () -> new IllegalArgumentException("unknown location '" + place + "'"));
     }
 }

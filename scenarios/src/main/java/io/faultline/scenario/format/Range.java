@@ -71,7 +71,7 @@ final class Range {
         }
     }
 
-    /// `strikes must be at least 1, but was 0` says *at least 1*.
+    /// `strikes must be at least 1; got 0` says *at least 1*.
     ///
     /// What is refused because of the values of other settings is named without these values.
     private static Optional<String> rule(String refusal, String name) {
@@ -79,7 +79,7 @@ final class Range {
             return Optional.empty(); // another setting is the matter
         }
         var rule =
-                refusal.replaceFirst("(?s), but .*", "")
+                refusal.replaceFirst("(?s)(, but|; got) .*", "")
                         .replaceFirst(", -?[0-9]+$", "")
                         .replaceFirst("^" + name + " (must be|lies|must|is) ", "")
                         .replaceFirst("^not be ", "not ");

@@ -29,7 +29,8 @@ public final class SettingsText {
 
     private static final java.util.regex.Pattern IF_LEFT_OUT =
             java.util.regex.Pattern.compile(
-                    "(?s)(.*?)(?:[;.] |, (?=if ))(?:[Ii]f left out, (.*)|([^;]*) if left out)");
+                    "(?s)(.*?)(?:[;.] |, (?=if ))(?:(?:[Dd]efault:|[Ii]f left out,) (.*)|([^;]*) if"
+                            + " left out)");
 
     /// Where a type is described.
     private record Place(String page, String title, String path) {

@@ -10,17 +10,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Each partition is watched by all others.
-@Definition("all other partitions")
+@Definition("all other shards")
 public record FullMesh(
         @Setting(
                         value =
-                                "how many partitions must accuse another before the coordinator"
-                                        + " follows",
+                                "the number of shards that must accuse a shard before the"
+                                        + " coordinator accepts the accusation",
                         byDefault = "1")
                 int accusers,
-        @Setting(
-                        "how watchers vote; if left out, what one says counts until it says"
-                                + " something else")
+        @Setting("how watchers vote; default: a watcher's vote stands until the watcher changes it")
                 Optional<Votes> votes)
         implements Watch {
 

@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Each partition is watched by all others, and more than half of all must accuse a partition.
-@Definition("all others, and more than half of all partitions must agree")
+@Definition("all other shards; more than half of all shards must agree")
 public record Majority(
-        @Setting(
-                        "how watchers vote; if left out, what one says counts until it says"
-                                + " something else")
+        @Setting("how watchers vote; default: a watcher's vote stands until the watcher changes it")
                 Optional<Votes> votes)
         implements Watch {
 

@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Each partition is watched by those that follow it by rank, the first ones following the last.
-@Definition("the next `neighbours` partitions by rank; the first follow the last")
+@Definition("the next `neighbours` shards by rank, wrapping around at the end")
 public record Ring(
-        @Setting(value = "how many successors watch a partition", byDefault = "3") int neighbours,
+        @Setting(value = "the number of successors that watch each shard", byDefault = "3")
+                int neighbours,
         @Setting(
-                        value = "how many of them must accuse it before the coordinator follows",
+                        value =
+                                "the number of watchers that must accuse a shard before the"
+                                        + " coordinator accepts the accusation",
                         byDefault = "1")
                 int accusers,
-        @Setting(
-                        "how watchers vote; if left out, what one says counts until it says"
-                                + " something else")
+        @Setting("how watchers vote; default: a watcher's vote stands until the watcher changes it")
                 Optional<Votes> votes)
         implements Watch {
 
@@ -27,7 +28,7 @@ public record Ring(
         Require.atLeast(1, "neighbours", neighbours);
         if (accusers < 1 || accusers > neighbours) {
             throw new IllegalArgumentException(
-                    "accusers lies in [1, " + neighbours + "], but was " + accusers);
+                    "accusers must be in [1, " + neighbours + "]; got " + accusers);
         }
     }
 

@@ -10,12 +10,10 @@ import java.util.List;
 /// The first partition of each block of ranks watches the others of its block, and the coordinator
 /// watches those first ones.
 @Definition(
-        "the first of each block of `fanOut` ranks watches its block; the coordinator watches these"
-                + " first ones")
+        "the first shard in each block of `fanOut` ranks watches that block; the coordinator"
+                + " watches these first shards")
 public record Tree(
-        @Setting(
-                        value = "how many partitions form a block, the one that watches included",
-                        byDefault = "100")
+        @Setting(value = "the number of shards per block, including the watcher", byDefault = "100")
                 int fanOut)
         implements Watch {
 

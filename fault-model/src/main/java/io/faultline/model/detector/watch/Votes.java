@@ -10,46 +10,45 @@ import java.time.Duration;
 /// For how long it counts that a watcher accuses a partition. It says so again as long as it finds
 /// the partition silent.
 public record Votes(
-        @Setting(value = "for how long a vote counts", byDefault = "30s") Duration valid,
+        @Setting(value = "how long a vote remains valid", byDefault = "30s") Duration valid,
         @Setting(
                         value =
-                                "the period at which a watcher votes again, as long as it finds the"
-                                        + " same",
+                                "the interval at which a watcher repeats its vote while its opinion"
+                                        + " is unchanged",
                         byDefault = "5s")
                 Duration every,
         @Setting(
                         value =
-                                "whether a vote grows old from its arrival on (`receiver`), or from"
-                                        + " when the watcher sent it by its own clock (`watcher`)",
+                                "whether a vote's age is measured from its arrival (`receiver`) or"
+                                        + " from its send time on the watcher's clock (`watcher`)",
                         byDefault = "receiver")
                 VoteClock clock,
         @Setting(
                         value =
-                                "whether a watcher takes its vote back when it hears from the"
-                                        + " partition; if not, it stands until it is too old",
+                                "whether a watcher withdraws its vote when it hears from the shard;"
+                                        + " otherwise the vote stands until it expires",
                         byDefault = "true")
                 boolean withdrawn,
         @Setting(
                         value =
-                                "how long a vote waits for a message that takes it along, drawn"
-                                        + " each time",
+                                "how long a vote waits for a message to piggyback on, sampled for"
+                                        + " each vote",
                         byDefault = "0ms")
                 Distribution waits,
         @Setting(
                         value =
-                                "whether a vote is a message of its own (`alone`), or watchers tell"
-                                        + " each other with the questions and answers of a probe"
-                                        + " (`with-questions`)",
+                                "whether votes are separate messages (`alone`) or are piggybacked"
+                                        + " on probes and responses (`with-questions`)",
                         byDefault = "alone")
                 Way way) {
 
     /// How votes get to where they are counted.
     public enum Way {
-        @Definition("each vote is a message of its own")
+        @Definition("each vote is a separate message")
         ALONE,
         @Definition(
-                "watchers of a `probe` count votes themselves, and tell each other whom they accuse"
-                        + " when they ask and answer anyway")
+                "the watchers of a `probe` detector count votes themselves, and piggyback their"
+                        + " accusations on probes and responses")
         WITH_QUESTIONS
     }
 
@@ -76,11 +75,11 @@ public record Votes(
 
     /// By whose clock a vote grows old.
     public enum VoteClock {
-        @Definition("the clock of the one who counts votes, from the arrival on")
+        @Definition("age is measured from arrival, on the clock of the node that counts the votes")
         RECEIVER,
         @Definition(
-                "the clock of the watcher, from when it votes. Clocks that do not agree make votes"
-                        + " count for longer or not at all")
+                "age is measured from the time of the vote, on the watcher's clock. With clock"
+                        + " skew, votes count for longer or not at all")
         WATCHER
     }
 }
