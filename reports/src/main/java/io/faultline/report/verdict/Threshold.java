@@ -180,8 +180,8 @@ public record Threshold(
                 "measured %s; the likely range is %s to %s"
                         .formatted(
                                 Quantity.rate(rate.aDay()),
-                                Quantity.rate(rate.leastADay()).replace(" a day", ""),
-                                Quantity.rate(rate.mostADay()).replace(" a day", ""));
+                                Quantity.rate(rate.leastADay()).replace(" per day", ""),
+                                Quantity.rate(rate.mostADay()).replace(" per day", ""));
         if (rate.leastADay() <= bound && bound <= rate.mostADay()) {
             return judgement(Answer.INCONCLUSIVE, finding + "; a longer run would narrow it");
         }
