@@ -26,7 +26,7 @@ class Client {
                 var producer = session.createProducer();
                 Entries.write(Duration.ofMillis(200), entry -> producer.send(queue, entry));
             } else {
-                Entries.look(List.of("queue"), _ -> look(session));
+                Entries.verify(List.of("queue"), _ -> look(session));
             }
         }
     }

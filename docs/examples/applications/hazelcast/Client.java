@@ -18,7 +18,7 @@ class Client {
         if (args[0].equals("write")) {
             Entries.write(Duration.ofMillis(200), entry -> entries.set(entry, 1));
         } else {
-            Entries.look(List.of("map"), _ -> entries.keySet());
+            Entries.verify(List.of("map"), _ -> entries.keySet());
             cluster.shutdown();
         }
     }

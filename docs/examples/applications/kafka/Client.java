@@ -27,7 +27,7 @@ class Client {
                     Duration.ofMillis(200),
                     entry -> producer.send(new ProducerRecord<>("entries", entry)).get());
         } else {
-            Entries.look(List.of("topic"), _ -> read());
+            Entries.verify(List.of("topic"), _ -> read());
         }
     }
 

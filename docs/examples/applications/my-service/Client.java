@@ -18,7 +18,7 @@ class Client {
         if (args[0].equals("write")) {
             Entries.write(Duration.ofMillis(100), entry -> ask("add " + entry, "stored"));
         } else {
-            Entries.look(List.of("server"), _ -> ask("list", "."));
+            Entries.verify(List.of("server"), _ -> ask("list", "."));
         }
     }
 

@@ -25,7 +25,7 @@ class Client {
                         Duration.ofMillis(200),
                         entry -> answer(cluster.io().send(Message.valueOf(entry))));
             } else {
-                Entries.look(
+                Entries.verify(
                         List.of("ratis1", "ratis2", "ratis3"),
                         server -> {
                             // The server must have applied all earlier entries.

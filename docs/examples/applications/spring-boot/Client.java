@@ -19,7 +19,7 @@ class Client {
         if (args[0].equals("write")) {
             Entries.write(Duration.ofMillis(200), entry -> ask("POST", "/" + entry));
         } else {
-            Entries.look(
+            Entries.verify(
                     List.of("shop"),
                     _ -> List.of(ask("GET", "").replaceAll("[\\[\\]\"]", "").split(",")));
         }

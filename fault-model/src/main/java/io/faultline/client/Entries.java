@@ -45,9 +45,9 @@ public final class Entries {
         }
     }
 
-    /// Reads the entries of all servers at the same time, of each until it answers; and then again,
-    /// since what one of them had is to be found on all.
-    public static void look(List<String> servers, Read read) throws InterruptedException {
+    /// Reads the entries of all servers concurrently, retrying each until it responds. Then reads
+    /// them again, because an entry that one server had must be found on all.
+    public static void verify(List<String> servers, Read read) throws InterruptedException {
         for (int i = 0; i < 2; i++) {
             var looks = servers.stream().map(it -> new Thread(() -> look(it, read), it)).toList();
             looks.forEach(Thread::start);
@@ -55,6 +55,11 @@ public final class Entries {
                 look.join();
             }
         }
+    }
+
+    /// The former name of [#verify].
+    public static void look(List<String> servers, Read read) throws InterruptedException {
+        verify(servers, read);
     }
 
     private static void look(String server, Read read) {

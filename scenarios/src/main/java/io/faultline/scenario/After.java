@@ -17,12 +17,13 @@ import java.util.Optional;
 /// When something has been observed, in its window: at that instant, before whatever else happens
 /// there, or some time later. Once, unless it is said how often.
 @Definition(
-        "at the instant at which an observation is made in its window, before any other event"
-                + " there")
+        "when an observation is made within the fault's window, before any other event at that"
+                + " instant")
 public record After(
         @Inline("observation") Pattern<Observed> pattern,
-        @Setting("the controller or actor that observed it; any if left out") Optional<String> by,
-        @Setting(value = "how long after the observation it strikes", byDefault = "0ms")
+        @Setting("the controller or actor that made the observation; default: any")
+                Optional<String> by,
+        @Setting(value = "the delay between the observation and the fault", byDefault = "0ms")
                 Distribution delay)
         implements Schedule {
 

@@ -10,7 +10,8 @@ import java.time.Duration;
 
 /// From one time on, for good or for as long as is said.
 @Definition(
-        "once, at a time from the start of chaos; it lasts for good, or for as long as `for` says")
+        "once, at a time from the start of chaos; the fault is permanent unless `for` gives a"
+                + " duration")
 @Bare
 public record At(@Setting("the time from the start of chaos") Duration time) implements Schedule {
     public At {

@@ -54,7 +54,8 @@ public final class Catalogue {
                     ? Path.of(inJar.getJarFileURL().toURI())
                     : Path.of(found.toURI()).getParent().getParent();
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("the program lies at a strange place", e);
+            throw new IllegalStateException(
+                    "the location of Faultline's classes is not a valid path", e);
         }
     }
 
@@ -107,8 +108,7 @@ public final class Catalogue {
         if (isPath(nameOrPath)) {
             return file(nameOrPath);
         }
-        throw ScenarioException.missing(
-                nameOrPath, "no scenario of this name, and no file" + known(nameOrPath));
+        throw ScenarioException.missing(nameOrPath, "no such scenario or file" + known(nameOrPath));
     }
 
     private static Source file(String path) {

@@ -11,20 +11,21 @@ import java.time.Duration;
 public record Condition(
         @Setting("the condition, such as p99<2600ms") String threshold,
         @Setting(
-                        value = "whether the run ends at the first whole second at which it fails",
+                        value =
+                                "whether to abort the run at the first whole second at which the"
+                                        + " condition fails",
                         byDefault = "false")
                 boolean abortOnFail,
         @Setting(
                         value =
-                                "the time from which on, counted from the start of chaos, it may"
-                                        + " end the run",
+                                "the earliest time, from the start of chaos, at which the condition"
+                                        + " may abort the run",
                         byDefault = "0ms")
                 Duration delayAbortEval) {
 
     public Condition {
         if (!abortOnFail && !delayAbortEval.isZero()) {
-            throw new IllegalArgumentException(
-                    "delayAbortEval has no meaning without abortOnFail: true");
+            throw new IllegalArgumentException("delayAbortEval requires abortOnFail: true");
         }
     }
 

@@ -206,7 +206,8 @@ final class Draw {
         } else if (raw.isSealed()) {
             return record(any(List.copyOf(Names.kinds(raw).sequencedValues())));
         }
-        throw new IllegalStateException("it is not known how to draw '" + name + "', a " + type);
+        throw new IllegalStateException(
+                "cannot generate a value for '" + name + "' of type " + type);
     }
 
     /// Heartbeats as often as not, else any kind that the system sends.
@@ -312,7 +313,7 @@ final class Draw {
 
     private <T> T any(List<T> values) {
         if (values.isEmpty()) {
-            throw new IllegalArgumentException("there is none");
+            throw new IllegalArgumentException("there is nothing to choose from");
         }
         return values.get(random.nextInt(values.size()));
     }

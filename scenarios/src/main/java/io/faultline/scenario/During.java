@@ -9,9 +9,10 @@ import io.faultline.scenario.format.Span;
 import java.util.Optional;
 
 /// From one time on until another, when the fault heals.
-@Definition("once, and it ends at the end of the span")
+@Definition("once, for the given time range")
 @Bare
-public record During(@Setting("the times from the start of chaos") Span span) implements Schedule {
+public record During(@Setting("the time range, from the start of chaos") Span span)
+        implements Schedule {
 
     @Override
     public void plan(Planned fault, Timing timing) {

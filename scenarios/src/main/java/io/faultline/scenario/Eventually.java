@@ -9,6 +9,6 @@ import io.faultline.scenario.format.Within;
 public record Eventually(
         @Setting("the goal that must be reached") String goal,
         @Setting(
-                        value = "how long it may take after the end of chaos; auto works it out",
+                        value = "the time allowed after the end of chaos; auto computes it",
                         byDefault = "auto")
                 Within within) {}

@@ -9,9 +9,9 @@ import java.time.Duration;
 
 /// Again and again: one period after the beginning of its window for the first time, and then once
 /// in each period. Jitter does not add up.
-@Definition("one period after the beginning of its window, and then once in each period")
+@Definition("periodically, beginning one period after the start of the fault's window")
 @Bare
-public record Every(@Setting("the time from one beginning to the next") Duration period)
+public record Every(@Setting("the time from one injection to the next") Duration period)
         implements Schedule {
 
     public Every {

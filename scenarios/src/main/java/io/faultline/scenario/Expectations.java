@@ -11,23 +11,26 @@ import java.util.stream.Stream;
 
 /// What shall hold in a run.
 public record Expectations(
-        @Setting("invariants that hold at all times") List<String> always,
-        @Setting(
-                        value = "which promises a run must keep: those that always names, or all",
-                        byDefault = "named")
-                Promised promises,
-        @Setting("promises that the run is there to show broken") List<String> breaks,
-        @Setting("promises that may be broken, and diagnoses that may be made")
-                List<String> tolerates,
-        @Setting("what must not happen") List<String> never,
-        @Setting("what must happen at least once; else the run is inconclusive")
-                List<String> sometimes,
-        @Setting("which goals must be reached, and within which time") List<Eventually> eventually,
-        @Setting("what must be observed, when and how often") List<ExpectedObservation> observed,
-        @Setting("what must be observed one after the other") List<ExpectedOrder> order,
+        @Setting("invariants that must hold at all times") List<String> always,
         @Setting(
                         value =
-                                "how long a partition may be out of service before that counts as"
+                                "which guarantees a run must keep: only the ones listed under"
+                                        + " always, or all",
+                        byDefault = "named")
+                Promised promises,
+        @Setting("guarantees that the run is expected to violate") List<String> breaks,
+        @Setting("guarantees that may be violated, and diagnoses that are acceptable")
+                List<String> tolerates,
+        @Setting("events that must not happen") List<String> never,
+        @Setting("events that must happen at least once; otherwise the run is inconclusive")
+                List<String> sometimes,
+        @Setting("goals that must be reached, each with a deadline") List<Eventually> eventually,
+        @Setting("observations that must occur, with their time and count")
+                List<ExpectedObservation> observed,
+        @Setting("observations that must occur in a given order") List<ExpectedOrder> order,
+        @Setting(
+                        value =
+                                "how long a shard may be out of service before the outage counts as"
                                         + " damage",
                         byDefault = "1s")
                 Duration slo) {
@@ -37,9 +40,9 @@ public record Expectations(
 
     /// Which promises a run must keep.
     public enum Promised {
-        @Definition("those that the scenario names")
+        @Definition("only the guarantees that the scenario names")
         NAMED,
-        @Definition("all but those that it breaks or tolerates")
+        @Definition("all guarantees except the ones under breaks or tolerates")
         ALL
     }
 

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 /// Something that must be observed: at a time, between two times or at any time; at least once, or
 /// as often as said, which may be never.
 public record ExpectedObservation(
-        @Setting("at exactly this time, from the start of chaos; at any time if left out")
+        @Setting("the exact time, from the start of chaos; default: any time")
                 Optional<Duration> at,
-        @Setting("between these times, both included; at any time if left out")
-                Optional<Span> between,
-        @Setting("exactly this often; at least once if left out") Optional<Integer> count,
-        @Setting("the controller or actor that observed it; any if left out") Optional<String> by,
+        @Setting("the time range, inclusive; default: any time") Optional<Span> between,
+        @Setting("the exact number of occurrences; default: at least one") Optional<Integer> count,
+        @Setting("the controller or actor that made the observation; default: any")
+                Optional<String> by,
         @Inline("observation") Pattern<Observed> pattern) {
 
     private static final int SHOWN = 3;
@@ -92,12 +92,12 @@ public record ExpectedObservation(
         }
         var elsewhere = trace.stream().filter(this::isIt).toList();
         if (!elsewhere.isEmpty()) {
-            return "it was " + times(elsewhere);
+            return "it was observed " + times(elsewhere);
         }
         var others = trace.stream().filter(this::isOfItsKind).toList();
         return nearest(others, phases)
-                .map(entry -> "there was none; the nearest was " + described(entry))
-                .orElse("there was no " + pattern.name() + " at all");
+                .map(entry -> "there was none; the closest match was " + described(entry))
+                .orElse("no " + pattern.name() + " was observed at all");
     }
 
     /// Of the observations of this kind the one that has most of what was expected; of several such

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 /// Observations that must follow each other in this order; others may lie between them.
 @Bare
 public record ExpectedOrder(
-        @Setting("what must be observed, from first to last") List<Pattern<Observed>> steps) {
+        @Setting("the expected observations, in order") List<Pattern<Observed>> steps) {
 
     public ExpectedOrder {
         steps = List.copyOf(steps);
         if (steps.size() < 2) {
-            throw new IllegalArgumentException("an order has at least two observations");
+            throw new IllegalArgumentException("an order must have at least two observations");
         }
     }
 
@@ -53,7 +53,9 @@ public record ExpectedOrder(
                 .formatted(
                         pattern,
                         after,
-                        earlier < 0 ? "never observed" : "only at " + trace.get(earlier).time());
+                        earlier < 0
+                                ? "never observed"
+                                : "observed only at " + trace.get(earlier).time());
     }
 
     private static int next(Pattern<Observed> pattern, Trace trace, int from) {

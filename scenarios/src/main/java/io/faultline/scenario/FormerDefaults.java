@@ -58,7 +58,7 @@ public final class FormerDefaults {
 
     /// What to say of a version that there is not.
     public static String unknown(String apiVersion) {
-        return "unknown apiVersion '%s'; this program reads %s"
+        return "unknown apiVersion '%s'; Faultline supports %s"
                 .formatted(
                         apiVersion,
                         VERSIONS.stream()

@@ -325,7 +325,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         var due = from.plus(expected.within().limit().orElse(known.bound()));
         if (parts.verifies() && parts.verify().isBefore(due)) {
             due = parts.verify();
-            why.add("when verify begins");
+            why.add("the start of the verify phase");
         }
         var core = known.core();
         if (!scenario.protocol().quorum().holds(core.size(), core.total()) && !core.isWhole()) {
@@ -333,7 +333,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                     "eventually " + expected.goal(),
                     Concern.LIVENESS,
                     Answer.INCONCLUSIVE,
-                    "the remaining partitions are no quorum, so nothing is expected of them: "
+                    "the remaining shards do not form a quorum, so the goal is not checked: "
                             + core);
         }
         return goal(expected.goal())
@@ -389,7 +389,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     }
 
     private static String lasting(Trace.Entry healed) {
-        return "fault %s ended only at %s, after the end of chaos"
+        return "fault %s lasted until %s, after the end of chaos"
                 .formatted(((FaultHealed) healed.what()).fault(), healed.time());
     }
 
@@ -460,9 +460,9 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                             Answer.HELD,
                             others
                                     + (expect.promises() == Promised.ALL
-                                            ? " that were not named"
-                                            : " laws of the model")
-                                    + ", over all observations"));
+                                            ? " other invariants"
+                                            : " built-in invariants")
+                                    + " held"));
         }
     }
 
@@ -556,8 +556,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                                     + (scenario.programs().isPresent() ? "programs" : "actors"),
                             Concern.COVERAGE,
                             Answer.INCONCLUSIVE,
-                            "nothing is; name an invariant, a goal or an observation of yours under"
-                                    + " expect"));
+                            "there are no expectations; add a custom invariant, goal or observation"
+                                    + " under expect"));
         }
         trace.all(StrayThread.class)
                 .findFirst()
@@ -568,8 +568,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                                         Concern.COVERAGE,
                                         Answer.INCONCLUSIVE,
                                         stray.place()
-                                                + " starts one that is not, and nothing is known"
-                                                + " of what it does; write the actor as a"
+                                                + " starts a thread outside the simulation, which"
+                                                + " cannot be observed; write the actor as a"
                                                 + " Program")));
         if (planned > 0) {
             long taken =
@@ -596,7 +596,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                             "something was put to the test",
                             Concern.COVERAGE,
                             Answer.INCONCLUSIVE,
-                            "no fault, no script and no expectation: such a run tests nothing"));
+                            "the scenario has no faults, script or expectations, so the run tests"
+                                    + " nothing"));
         }
     }
 
@@ -634,15 +635,15 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                             Concern.COMPLETION,
                             Answer.INCONCLUSIVE,
                             !failed.isEmpty()
-                                    ? "it was ended at %s, since this failed: %s"
+                                    ? "aborted at %s because a threshold failed: %s"
                                             .formatted(outcome.clock(), String.join(", ", failed))
                                     : outcome.ending() == Outcome.Ending.BUDGET
-                                            ? "its budget of "
+                                            ? "the limit of "
                                                     + Quantity.count(
                                                             scenario.limits().events(), "event")
-                                                    + " was used up at "
+                                                    + " was reached at "
                                                     + outcome.clock()
-                                            : "it ended at " + outcome.clock()));
+                                            : "the run ended at " + outcome.clock()));
         }
     }
 }

@@ -5,7 +5,8 @@ import io.faultline.model.Setting;
 
 /// When a run is given up.
 public record Limits(
-        @Setting(value = "how many events a run may have", byDefault = "50000000") long events) {
+        @Setting(value = "the maximum number of events in a run", byDefault = "50000000")
+                long events) {
 
     public Limits {
         Require.atLeast(1, "events", events);

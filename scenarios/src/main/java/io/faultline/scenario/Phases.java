@@ -9,10 +9,13 @@ import java.time.Duration;
 /// The parts of a run. All times in a scenario file count from the start of chaos.
 public record Phases(
         @Setting(value = "the time before faults begin", byDefault = "0ms") Duration warmup,
-        @Setting("the time in which faults happen") Duration chaos,
-        @Setting(value = "the time to settle down after that", byDefault = "0ms") Duration quiet,
+        @Setting("the time during which faults are injected") Duration chaos,
+        @Setting(value = "the time after chaos for the system to stabilise", byDefault = "0ms")
+                Duration quiet,
         @Setting(
-                        value = "the time after that in which all goals hold without a break",
+                        value =
+                                "the time after quiet during which all goals must hold"
+                                        + " continuously",
                         byDefault = "0ms")
                 Duration verify) {
 

@@ -9,7 +9,8 @@ import java.time.Duration;
 
 /// An action and its time.
 public record PlannedAction(
-        @Setting("when, from the start of chaos") Duration at, @Inline("action") Action action) {
+        @Setting("the time of the action, from the start of chaos") Duration at,
+        @Inline("action") Action action) {
     public PlannedAction {
         Require.notNegative("at", at);
     }

@@ -20,18 +20,16 @@ public record PlannedFault(
         @Inline("schedule") Schedule schedule,
         @Key("for")
                 @Setting(
-                        "how long it lasts each time; if left out, for good with at, else until the"
-                                + " end of its window")
+                        "the duration of each occurrence; default: permanent with at, otherwise"
+                                + " until the end of the window")
                 Optional<Distribution> length,
-        @Setting("how much later it begins each time; not at all if left out")
+        @Setting("the delay added to the start of each occurrence; default: none")
                 Optional<Distribution> jitter,
         @Setting(
-                        "the window in which it may strike and at whose end it is over, from the"
-                                + " start of chaos; all of chaos if left out")
+                        "the window in which the fault may be injected, from the start of chaos;"
+                                + " the fault ends with the window; default: all of chaos")
                 Optional<Span> within,
-        @Setting(
-                        "the maximum number of times that it happens; if left out, once with after,"
-                                + " else no maximum")
+        @Setting("the maximum number of occurrences; default: one with after, otherwise unlimited")
                 Optional<Integer> times,
         @Inline("fault") Fault fault) {
 
@@ -39,15 +37,15 @@ public record PlannedFault(
         var kind = Kind.name(schedule);
         if (length.isPresent() && schedule.saysWhenItEnds()) {
             throw new IllegalArgumentException(
-                    "'%s' says when the fault ends; leave 'for' out".formatted(kind));
+                    "'%s' already specifies when the fault ends; remove 'for'".formatted(kind));
         }
         if (within.isPresent() && !schedule.repeats()) {
             throw new IllegalArgumentException(
-                    "'within' goes with every, after and renewal, not with " + kind);
+                    "'within' must be used with every, after or renewal, not with " + kind);
         }
         if (times.isPresent() && !schedule.repeats()) {
             throw new IllegalArgumentException(
-                    "'times' goes with every, after and renewal, not with " + kind);
+                    "'times' must be used with every, after or renewal, not with " + kind);
         }
         times.ifPresent(each -> Require.atLeast(1, "times", each));
     }

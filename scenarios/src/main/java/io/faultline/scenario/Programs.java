@@ -33,50 +33,53 @@ import java.util.stream.Stream;
 /// Programs as they are, each on a machine that is called like it.
 public record Programs(
         @Setting(
-                        "where their classes are, as java takes it: lib/* stands for all jars of a"
-                                + " folder; those of --class-path if left out")
+                        "the class path of the programs, in java's syntax: lib/* means all jars in"
+                                + " a directory; default: the value of --class-path")
                 Optional<String> classPath,
         @Setting(
-                        "libraries that are in it, too, with all that they need, each as"
-                                + " group:artifact:version; Maven finds them")
+                        "libraries to add to the class path with their dependencies, each as"
+                                + " group:artifact:version; resolved by Maven")
                 List<String> libraries,
         @Setting(
-                        "how many times a thread reads or writes a field, or calls a collection, on"
-                                + " average until the seed interrupts it, so that others run in"
-                                + " between; if left out, it runs until it waits")
-                Optional<Integer> interruptEvery,
+                        value =
+                                "the average number of field accesses and collection calls after"
+                                    + " which the scheduler preempts a thread; default: a thread"
+                                    + " runs until it blocks",
+                        formerly = "interruptEvery")
+                Optional<Integer> preemptEvery,
         @Setting(
                         value =
-                                "how long a thread works each time until it waits, one thread of a"
-                                    + " machine after the other; slow-node and thread-starvation"
-                                    + " make it longer",
-                        byDefault = "0ms")
-                Duration stepsTake,
+                                "the processor time that a thread uses each time it runs until it"
+                                        + " blocks; the threads of a host run one at a time, and"
+                                        + " slow-node and thread-starvation increase this time",
+                        byDefault = "0ms",
+                        formerly = "stepsTake")
+                Duration stepTime,
         @Setting(
-                        "whether assert statements are executed, as with java -ea; a failed one is"
-                                + " a violation. They are not if left out")
+                        "whether to enable assert statements, as with java -ea; a failed assertion"
+                                + " is a violation; default: disabled")
                 Optional<Boolean> enableAssertions,
-        @Others @Setting("a program, by the name of its machine")
+        @Others @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs) {
 
     public Programs {
         programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
         libraries = List.copyOf(libraries);
-        if (interruptEvery.filter(steps -> steps < 1).isPresent()) {
+        if (preemptEvery.filter(steps -> steps < 1).isPresent()) {
             throw new IllegalArgumentException(
-                    "interruptEvery must be at least 1, but was " + interruptEvery.get());
+                    "preemptEvery must be at least 1; got " + preemptEvery.get());
         }
-        if (stepsTake.isNegative()) {
-            throw new IllegalArgumentException("stepsTake must not be negative");
+        if (stepTime.isNegative()) {
+            throw new IllegalArgumentException("stepTime must not be negative");
         }
         if (programs.isEmpty()) {
             throw new IllegalArgumentException(
-                    "programs has none: name one, as in server: { main: … }");
+                    "programs must contain at least one program, as in server: { main: … }");
         }
         for (var name : programs.keySet()) {
             if (!name.matches("[a-z]([a-z0-9-]{0,61}[a-z0-9])?")) {
                 throw new IllegalArgumentException(
-                        "programs are called like their machines, by small letters, digits and dashes, but there was '%s'"
+                        "a program's name is its hostname and must consist of lower-case letters, digits and dashes; got '%s'"
                                 .formatted(name));
             }
             whole(name, programs);
@@ -107,8 +110,8 @@ public record Programs(
                         Optional.of(ProgramDirectories.make(name, settings.files())),
                         settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
                         settings.restartAfter(),
-                        interruptEvery.orElse(0),
-                        stepsTake,
+                        preemptEvery.orElse(0),
+                        stepTime,
                         enablesAssertions(settings),
                         Optional.of(Duration.ofNanos(phases.end().nanos())))
                 .named(name);
@@ -217,8 +220,8 @@ public record Programs(
         return new Programs(
                 common().or(() -> Optional.of(ofCaller())),
                 List.of(),
-                interruptEvery,
-                stepsTake,
+                preemptEvery,
+                stepTime,
                 enableAssertions,
                 ready);
     }
@@ -289,11 +292,11 @@ public record Programs(
             var other = programs.get(like.get());
             if (other == null) {
                 throw new IllegalArgumentException(
-                        "%s is like '%s', which is no program; known: %s"
+                        "'like' of %s must name a program; got '%s'; known: %s"
                                 .formatted(name, like.get(), String.join(", ", programs.keySet())));
             }
             if (!seen.add(like.get())) {
-                throw new IllegalArgumentException(name + " is like itself");
+                throw new IllegalArgumentException(name + " inherits from itself through 'like'");
             }
             settings = settings.besides(other);
         }

@@ -9,18 +9,16 @@ import java.util.Optional;
 
 /// Again and again by chance: a time without the fault, a time with it, and so on (an alternating
 /// renewal process). The first of them begins with its window.
-@Definition(
-        "at random: a time without the fault, a time with it, and so on from the beginning of its"
-                + " window")
+@Definition("at random: periods without and with the fault alternate from the start of its window")
 public record Renewal(
-        @Setting("how long it is from the end of a failure to the beginning of the next")
+        @Setting("the time from the end of one failure to the start of the next")
                 Distribution between,
         @Setting("how long a failure lasts") Distribution repair)
         implements Schedule {
 
     public Renewal {
         if (!(between.mean() > 0)) {
-            throw new IllegalArgumentException("between must be longer than 0 as a rule");
+            throw new IllegalArgumentException("between must have a mean longer than 0");
         }
     }
 

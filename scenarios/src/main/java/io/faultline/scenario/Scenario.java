@@ -23,34 +23,35 @@ import java.util.stream.Stream;
 /// The order of the components is the order in which a scenario is written.
 public record Scenario(
         @Setting("the version of this format: faultline/v2 for new files") String apiVersion,
-        @Setting("what the scenario is called: letters, digits, dots, dashes and underscores")
+        @Setting("the name of the scenario: letters, digits, dots, dashes and underscores")
                 String name,
-        @Setting("the failure that it shows, in one line; nothing if left out")
+        @Setting("a one-line description of the failure that the scenario shows; default: none")
                 Optional<String> about,
-        @Setting(value = "the source of all random numbers", byDefault = "1") long seed,
-        @Setting("values that $name refers to elsewhere") Map<String, Literal> params,
+        @Setting(value = "the seed of all random numbers", byDefault = "1") long seed,
+        @Setting("parameters, which other settings refer to as $name") Map<String, Literal> params,
         @Setting(
-                        "programs that run as they are, and are the system, each on a node that is"
-                                + " called like it; none if left out")
+                        "the unmodified applications that form the system under test; each runs on"
+                                + " a host named after it; default: none")
                 Optional<Programs> programs,
         @Setting(
-                        "roles that faults can ask programs for, by name, and by what they are"
-                                + " known; none if left out")
+                        "roles of programs that faults can target, by name, and how each is"
+                                + " recognised; default: none")
                 Optional<Roles> roles,
-        @Setting("what the simulated system consists of") Topology topology,
-        @Setting(value = "what it does about failures", byDefault = "{}") Protocol protocol,
-        @Setting("what clients ask of it; if left out, nothing") Optional<Workload> workload,
-        @Setting("how long the run lasts") Phases phases,
-        @Setting("the faults, and when they happen") List<PlannedFault> faults,
-        @Setting("the maximum that faults may make unavailable at once; no maximum if left out")
+        @Setting("the structure of the simulated system") Topology topology,
+        @Setting(value = "how the system detects and handles failures", byDefault = "{}")
+                Protocol protocol,
+        @Setting("the client requests; default: none") Optional<Workload> workload,
+        @Setting("the durations of the run's phases") Phases phases,
+        @Setting("the faults and their schedules") List<PlannedFault> faults,
+        @Setting("the limit on how much faults may make unavailable at once; default: no limit")
                 Optional<Budget> budget,
-        @Setting("further faults that the seed draws; if left out, none") Optional<Swarm> swarm,
-        @Setting("what operators and tests do, and when") List<PlannedAction> script,
-        @Setting(value = "what shall hold", byDefault = "{}") Expectations expect,
+        @Setting("additional faults, generated from the seed; default: none") Optional<Swarm> swarm,
+        @Setting("timed actions of operators and tests") List<PlannedAction> script,
+        @Setting(value = "the expectations to check", byDefault = "{}") Expectations expect,
         @Setting("conditions on metrics, such as p99<2600ms")
                 Map<String, List<Condition>> thresholds,
-        @Setting(value = "when to give a run up", byDefault = "{}") Limits limits,
-        @Setting(value = "what is recorded", byDefault = "{}") Observe observe) {
+        @Setting(value = "the limits at which a run is aborted", byDefault = "{}") Limits limits,
+        @Setting(value = "recording options", byDefault = "{}") Observe observe) {
 
     /// The newest version of the format.
     public static final String API_VERSION = "faultline/v2";
@@ -60,7 +61,7 @@ public record Scenario(
                 || !name.chars().allMatch(Scenario::mayBeInName)
                 || name.startsWith(".")) {
             throw new IllegalArgumentException(
-                    "name may have letters, digits, '-', '_' and '.', since files are called after it, but was '%s'"
+                    "name must consist of letters, digits, '-', '_' and '.', because it is used in file names; got '%s'"
                             .formatted(name));
         }
         params = Collections.unmodifiableMap(new LinkedHashMap<>(params));

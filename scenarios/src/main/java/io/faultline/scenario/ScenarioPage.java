@@ -26,17 +26,17 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
                         "scenario",
                         "Scenario",
                         scenario.name(),
-                        scenario.about().orElse("It says nothing of itself."))
+                        scenario.about().orElse("No description."))
                 .write(new LinkedHashMap<>(), html);
-        CampaignHtml.section("What is where", html);
+        CampaignHtml.section("Initial placement", html);
         Runner.of(scenario)
                 .initialPlacement(scenario.drawn())
                 .ifPresentOrElse(map -> CampaignHtml.cluster(map, html), () -> nodes(html));
-        CampaignHtml.section("What it says", html);
+        CampaignHtml.section("Scenario file", html);
         html.raw("<div class=\"card\">");
         CampaignHtml.text("the scenario", text, html);
         html.raw("</div>\n");
-        CampaignHtml.section("What next", html);
+        CampaignHtml.section("Next steps", html);
         html.raw("<div class=\"card\">");
         CampaignHtml.command("Run", command, html);
         html.raw("</div>\n");

@@ -4,6 +4,7 @@ import io.faultline.scenario.check.ScenarioChecks;
 import io.faultline.scenario.check.Stranded;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.FormatVersion;
+import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.Inputs;
 import io.faultline.scenario.format.Matrix;
 import io.faultline.scenario.format.Parameters;
@@ -41,8 +42,11 @@ public final class ScenarioParser {
                     .map(RecordComponent::getName)
                     .toList();
 
+    /// Resolves the former keys of renamed settings.
+    public static final FormerKeys FORMER_KEYS = new FormerKeys(Scenario.class);
+
     /// Applies settings from the command line.
-    public static final PresetOverrides OVERRIDES = new PresetOverrides(PARAMS, KEYS);
+    public static final PresetOverrides OVERRIDES = new PresetOverrides(PARAMS, KEYS, FORMER_KEYS);
 
     private final Vocabulary vocabulary;
     private final Consumer<String> remarks;
@@ -100,8 +104,7 @@ public final class ScenarioParser {
         }
         if (!(read.get() instanceof Mapping mapping)) {
             problems.add(
-                    read.get().place(),
-                    "a scenario is a mapping, but this is " + read.get().noun());
+                    read.get().place(), "a scenario must be a mapping; got " + read.get().noun());
             throw ScenarioException.invalid(problems);
         }
         return read(OVERRIDES.apply(mapping, sets, problems), source.folder(), problems);

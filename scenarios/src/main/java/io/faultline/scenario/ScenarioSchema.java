@@ -52,8 +52,7 @@ public final class ScenarioSchema {
     static String generate(FormatVersion version) {
         var schema = JsonSchema.of(Scenario.class, version);
         schema.putLast("$defs", schema.remove("$defs"));
-        schema.putFirst(
-                "description", "A scenario: a system, its faults, and what is expected of it.");
+        schema.putFirst("description", "A scenario: a system, its faults and its expectations.");
         schema.putFirst("title", "Faultline scenario");
         schema.putFirst("$schema", schema.remove("$schema"));
         refine(
@@ -157,7 +156,9 @@ public final class ScenarioSchema {
     private static void namePresets(Map<String, Object> schema) {
         var properties = below(below(below(schema, "$defs"), "protocol"), "properties");
         var preset = new LinkedHashMap<String, Object>();
-        preset.put("description", "the settings of a real system, before which all others here go");
+        preset.put(
+                "description",
+                "the settings of a real system; other keys under protocol override them");
         var choices = new ArrayList<Object>();
         choices.add(Map.of("enum", Presets.names()));
         Presets.names().forEach(name -> choices.add(withParameters(name)));
@@ -170,16 +171,22 @@ public final class ScenarioSchema {
         var properties = new LinkedHashMap<String, Object>();
         properties.put("kind", Map.of("const", name));
         properties.put(
-                "file", text("a file of the system that has them", Map.of("type", "string")));
+                "file",
+                text(
+                        "a configuration file of the system to read settings from",
+                        Map.of("type", "string")));
         if (Presets.fileKeys(name).contains("master")) {
             properties.put(
-                    "master", text("which master of that file is meant", Map.of("type", "string")));
+                    "master",
+                    text(
+                            "the master in that file whose settings are used",
+                            Map.of("type", "string")));
         }
         Presets.parameters(name)
                 .forEach((key, parameter) -> {
                     var value =
                             text(
-                                    parameter.is() + " by default",
+                                    "default: " + parameter.is(),
                                     Map.of("type", List.of("string", "number")));
                     properties.put(key, value);
                     parameter.or().forEach(other -> properties.put(other, value));

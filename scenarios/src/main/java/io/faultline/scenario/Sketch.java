@@ -264,6 +264,7 @@ public record Sketch(Mapping tree) {
                         place,
                         ScenarioParser.PARAMS,
                         ScenarioParser.KEYS,
+                        ScenarioParser.FORMER_KEYS,
                         problems);
         complainOf(problems);
         return new Sketch(changed);
@@ -275,7 +276,7 @@ public record Sketch(Mapping tree) {
         if (read.isPresent() && !(read.get() instanceof Mapping)) {
             problems.add(
                     read.get().place(),
-                    "'%s' takes a mapping, but this is %s".formatted(name, read.get().noun()));
+                    "'%s' must be a mapping; got %s".formatted(name, read.get().noun()));
         }
         complainOf(problems);
         return (Mapping) read.orElseThrow();

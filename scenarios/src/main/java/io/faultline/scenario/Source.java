@@ -31,7 +31,7 @@ public record Source(String name, String text, Optional<Path> folder) {
             var resolved = file.resolve("scenario.resolved.yaml");
             throw ScenarioException.missing(
                     file.toString(),
-                    "is a folder, not a scenario file"
+                    "is a directory, not a scenario file"
                             + (Files.exists(resolved)
                                     ? " — did you mean '" + resolved + "'?"
                                     : ""));
@@ -43,7 +43,8 @@ public record Source(String name, String text, Optional<Path> folder) {
             var bytes = Texts.read(file);
             if (bytes.isEmpty()) {
                 var problems = new Problems();
-                problems.add(Place.whole(file.toString()), "too long; a file has at most 64 MB");
+                problems.add(
+                        Place.whole(file.toString()), "too large; a file must be at most 64 MB");
                 throw ScenarioException.invalid(problems);
             }
             var read = of(file.toString(), bytes.get());
@@ -53,7 +54,7 @@ public record Source(String name, String text, Optional<Path> folder) {
             throw ScenarioException.missing(
                     file.toString(),
                     e instanceof AccessDeniedException
-                            ? "may not be read"
+                            ? "permission denied"
                             : "cannot be read: " + e.getMessage());
         }
     }
@@ -63,7 +64,7 @@ public record Source(String name, String text, Optional<Path> folder) {
             return new Source(name, Texts.decode(bytes));
         } catch (CharacterCodingException e) {
             var problems = new Problems();
-            problems.add(Place.whole(name), "is not text in UTF-8; save it as such");
+            problems.add(Place.whole(name), "is not valid UTF-8; save the file as UTF-8");
             throw ScenarioException.invalid(problems);
         }
     }

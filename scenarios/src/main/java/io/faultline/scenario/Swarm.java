@@ -39,26 +39,28 @@ import java.util.stream.Stream;
 /// begins and how long it lasts, but neither its kind nor whom it strikes.
 public record Swarm(
         @Setting(
-                        value = "the maximum number of faults of a plan; 0 only with shake",
+                        value =
+                                "the maximum number of generated faults per run; 0 is allowed only"
+                                        + " with shake",
                         byDefault = "6")
                 int faults,
         @Setting(
                         value =
-                                "how strong faults may be; each plan draws a strength of its own up"
-                                        + " to this",
+                                "the maximum fault strength; each run samples a strength up to this"
+                                        + " value",
                         byDefault = "100%")
                 Probability strength,
-        @Setting("the kinds of faults that are drawn; every kind if left out") List<String> kinds,
-        @Setting("kinds of faults that are not drawn") List<String> without,
-        @Setting("the nodes that drawn faults strike; all if left out") List<NodeId> nodes,
+        @Setting("the kinds of faults to generate; default: all kinds") List<String> kinds,
+        @Setting("the kinds of faults to exclude") List<String> without,
+        @Setting("the nodes that generated faults may target; default: all") List<NodeId> nodes,
         @Setting(
-                        value = "whether the faults that the scenario plans itself are left out",
+                        value = "whether generated faults replace the scenario's own faults",
                         byDefault = "false")
                 boolean replace,
         @Setting(
                         value =
-                                "whether the faults that the scenario plans itself come at times"
-                                        + " that the seed draws, and last half to twice as long",
+                                "whether the scenario's own faults start at random times and last"
+                                        + " between half and twice as long",
                         byDefault = "false")
                 boolean shake) {
 
@@ -86,15 +88,15 @@ public record Swarm(
 
     public Swarm {
         if (replace && shake) {
-            throw new IllegalArgumentException("what is replaced cannot be shaken");
+            throw new IllegalArgumentException("replace and shake must not both be true");
         }
         int least = shake ? 0 : 1;
         if (faults < least || faults > MOST) {
             throw new IllegalArgumentException(
-                    "faults lies in [" + least + ", " + MOST + "], but was " + faults);
+                    "faults must be between " + least + " and " + MOST + "; got " + faults);
         }
         if (strength.value() == 0) {
-            throw new IllegalArgumentException("strength must be more than 0%");
+            throw new IllegalArgumentException("strength must be above 0%");
         }
         kinds = List.copyOf(kinds);
         without = List.copyOf(without);
@@ -107,7 +109,8 @@ public record Swarm(
             }
         }
         if (permitted(kinds, without).isEmpty()) {
-            throw new IllegalArgumentException("no kind of fault is left to be drawn");
+            throw new IllegalArgumentException(
+                    "at least one kind of fault must remain to be generated");
         }
     }
 

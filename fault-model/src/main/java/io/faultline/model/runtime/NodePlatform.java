@@ -78,7 +78,7 @@ public final class NodePlatform implements Platform {
         this.printed = printed;
         this.ended = ended;
         this.disk = disk;
-        this.stepTakes = command.stepsTake().toNanos();
+        this.stepTakes = command.stepTime().toNanos();
         this.isSlowed = disk != null; // A part of a service counts its tasks instead.
         this.folder =
                 disk != null
@@ -179,13 +179,12 @@ public final class NodePlatform implements Platform {
 
     @Override
     public int stepsUntilInterruption() {
-        return command.interruptEvery() == 0
+        return command.preemptEvery() == 0
                 ? -1
                 : (int)
                         Math.min(
                                 Integer.MAX_VALUE,
-                                -StrictMath.log(1 - order.nextUniform())
-                                        * command.interruptEvery());
+                                -StrictMath.log(1 - order.nextUniform()) * command.preemptEvery());
     }
 
     @Override

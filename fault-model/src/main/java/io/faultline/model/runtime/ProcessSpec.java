@@ -21,9 +21,9 @@ import java.util.Optional;
 /// @param folder its working directory; none if it has no files
 /// @param starts how long after the beginning of the run it starts at the earliest
 /// @param restartAfter how long after it has ended by itself it is started again, if it is
-/// @param interruptEvery how many steps of its code a thread makes on average until the seed
-///   interrupts it; 0 if it never does
-/// @param stepsTake how long a thread works each time until it waits, one thread after the other
+/// @param preemptEvery the average number of steps after which the scheduler preempts a thread; 0
+///   for no preemption
+/// @param stepTime the processor time that a thread uses each time it runs until it blocks
 /// @param enableAssertions whether its `assert` statements are executed
 /// @param runEnds when the run ends, if that is known: its threads are checked a last time then
 public record ProcessSpec(
@@ -36,19 +36,19 @@ public record ProcessSpec(
         Optional<Path> folder,
         Duration starts,
         Optional<Duration> restartAfter,
-        int interruptEvery,
-        Duration stepsTake,
+        int preemptEvery,
+        Duration stepTime,
         boolean enableAssertions,
         Optional<Duration> runEnds)
         implements OwnActor {
 
     public ProcessSpec {
-        if (interruptEvery < 0) {
+        if (preemptEvery < 0) {
             throw new IllegalArgumentException(
-                    "interruptEvery is a number of steps, but was " + interruptEvery);
+                    "preemptEvery must not be negative; got " + preemptEvery);
         }
-        if (stepsTake.isNegative()) {
-            throw new IllegalArgumentException("steps cannot take " + stepsTake);
+        if (stepTime.isNegative()) {
+            throw new IllegalArgumentException("stepTime must not be negative; got " + stepTime);
         }
     }
 
@@ -63,8 +63,8 @@ public record ProcessSpec(
             Optional<Path> folder,
             Duration starts,
             Optional<Duration> restartAfter,
-            int interruptEvery,
-            Duration stepsTake) {
+            int preemptEvery,
+            Duration stepTime) {
         this(
                 node,
                 classPath,
@@ -75,8 +75,8 @@ public record ProcessSpec(
                 folder,
                 starts,
                 restartAfter,
-                interruptEvery,
-                stepsTake,
+                preemptEvery,
+                stepTime,
                 false,
                 Optional.empty());
     }

@@ -38,7 +38,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
         var places = urls(command.classPath());
         boolean hasFolder = command.folder().isPresent();
         super(hasFolder ? libraries.urls() : places, getPlatformClassLoader());
-        boolean isInterruptible = command.interruptEvery() > 0;
+        boolean isInterruptible = command.preemptEvery() > 0;
         this.known =
                 ClassCache.of(
                         places,

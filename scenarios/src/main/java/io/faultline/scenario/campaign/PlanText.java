@@ -26,6 +26,9 @@ public final class PlanText {
 
     private static final Pattern ABOUT = Pattern.compile("(?m)^about: .*\\n");
 
+    /// The path in `programs.stepTime=1ms`, as in a cell's values and its replay command.
+    private static final Pattern ASSIGNED_PATH = Pattern.compile("(?<![\\w.])[\\w.]++(?==)");
+
     private PlanText() {}
 
     /// The plan of a sweep or an estimate with every setting of today, line by line.
@@ -36,7 +39,10 @@ public final class PlanText {
     private static String ofCell(String line) {
         var cell = new LinkedHashMap<>(Fields.read(line).values());
         cell.computeIfPresent("scenario", (_, scenario) -> ofRuns(scenario.toString()));
-        return cell.toString().replace("\n", "\\n");
+        cell.remove("skipped"); // an error message, whose wording differs between releases
+        return ASSIGNED_PATH
+                .matcher(cell.toString().replace("\n", "\\n"))
+                .replaceAll(path -> ScenarioParser.FORMER_KEYS.current(path.group()));
     }
 
     /// What the runs of a scenario depend on, with every setting of today. Whether it asks for all
@@ -78,7 +84,7 @@ public final class PlanText {
     }
 
     /// The settings of a scenario, by their paths: `protocol.detector.suspect`, `faults[0].at`.
-    /// Nothing if it is none.
+    /// Renamed settings have their current keys. Nothing if it is none.
     public static SequencedMap<String, String> settings(String scenario) {
         var settings = new LinkedHashMap<String, String>();
         YamlReader.read("", scenario, new Problems()).ifPresent(tree -> add(settings, "", tree));
@@ -87,7 +93,8 @@ public final class PlanText {
 
     private static void add(Map<String, String> settings, String path, Yaml value) {
         switch (value) {
-            case Scalar scalar -> settings.put(path, scalar.text());
+            case Scalar scalar ->
+                    settings.put(ScenarioParser.FORMER_KEYS.current(path), scalar.text());
             case Mapping(_, var entries) when entries.isEmpty() -> settings.put(path, "{}");
             case Sequence(_, var items) when items.isEmpty() -> settings.put(path, "[]");
             case Mapping(_, var entries) ->

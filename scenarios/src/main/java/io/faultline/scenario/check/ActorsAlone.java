@@ -92,7 +92,7 @@ public record ActorsAlone(Bindings bindings, Problems problems) {
     private void refuse(String what, Place place) {
         problems.add(
                 place,
-                "'%s' is about partitions, and there are none; leave it out, or give topology.partitions"
+                "'%s' requires shards, but the scenario defines none; remove it, or set topology.partitions"
                         .formatted(what));
     }
 

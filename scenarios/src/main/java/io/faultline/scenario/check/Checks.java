@@ -29,7 +29,7 @@ abstract class Checks {
                     "goal", OwnGoal.class,
                     "metric", Metric.class,
                     "invariant", OwnInvariant.class,
-                    "promise", OwnInvariant.class);
+                    "guarantee", OwnInvariant.class);
 
     final Bindings bindings;
     final Problems problems;

@@ -52,7 +52,8 @@ final class DataChecks extends Checks {
                 int count = buckets.get().map(BucketSettings::count).orElse(0);
                 if (count == 0) {
                     problems.add(
-                            found.place(), "'%s' needs %s".formatted(pattern.name(), Need.BUCKETS));
+                            found.place(),
+                            "'%s' requires %s".formatted(pattern.name(), Need.BUCKETS));
                 } else if (pattern.values().get("bucket") instanceof Integer number
                         && (number < 0 || number >= count)) {
                     problems.add(
@@ -73,8 +74,7 @@ final class DataChecks extends Checks {
         int count = topology.get().value().buckets().map(BucketSettings::count).orElse(0);
         if (migration.isPresent() && count == 0) {
             problems.add(
-                    migration.get().place(),
-                    "partitions have no buckets that they could hand over; give topology.buckets");
+                    migration.get().place(), "migration requires buckets; set topology.buckets");
             return;
         }
         if (migration.isPresent()) {
@@ -84,8 +84,7 @@ final class DataChecks extends Checks {
             if (migration.isEmpty()) {
                 problems.add(
                         asked.place(),
-                        "partitions do not hand buckets over by themselves; give"
-                                + " protocol.migration");
+                        "handing over a bucket requires migration; set protocol.migration");
             } else if (asked.value().bucket() >= count) {
                 problems.add(
                         asked.place(),
@@ -105,9 +104,9 @@ final class DataChecks extends Checks {
                             problems.add(
                                     found.place(),
                                     "with protocol.migration, replicas neither take over from an"
-                                            + " owner nor are made again, so '%s' has no effect;"
+                                            + " owner nor are rebuilt, so '%s' has no effect;"
                                                     .formatted(name)
-                                            + " leave one of the two out"));
+                                            + " remove one of the two"));
         }
     }
 
@@ -120,8 +119,8 @@ final class DataChecks extends Checks {
                 .ifPresent(scope ->
                         problems.add(
                                 scope.place(),
-                                "buckets come back as a whole; leave scope or topology.buckets"
-                                        + " out"));
+                                "buckets are always recovered whole; remove scope or"
+                                        + " topology.buckets"));
     }
 
     /// Standbys are those that have replicas.
@@ -133,8 +132,8 @@ final class DataChecks extends Checks {
             if (replicas == 0) {
                 problems.add(
                         failover.get().place(),
-                        "no partition has a standby that could take over; give topology.buckets"
-                                + " with replicas");
+                        "no shard has a standby to fail over to; set topology.buckets with"
+                                + " replicas");
             }
         }
     }
@@ -150,7 +149,7 @@ final class DataChecks extends Checks {
         if (replication.filter(it -> it.value().factor() > nodes).isPresent()) {
             problems.add(
                     replication.get().place(),
-                    "a key has %s replicas, each on another node, but there are %s nodes"
+                    "each key needs %s replicas on distinct nodes, but the number of nodes is %s"
                             .formatted(replication.get().value().factor(), nodes));
         }
         bindings.all(WriteKey.class)
@@ -161,7 +160,7 @@ final class DataChecks extends Checks {
 
     private void checkKey(Optional<Binding<Replication>> replication, int key, Place place) {
         if (replication.isEmpty()) {
-            problems.add(place, "there are no keys; give protocol.replication");
+            problems.add(place, "the scenario has no keys; set protocol.replication");
         } else if (key >= replication.get().value().keys()) {
             problems.add(
                     place,

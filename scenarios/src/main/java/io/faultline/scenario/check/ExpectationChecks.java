@@ -62,7 +62,7 @@ final class ExpectationChecks extends Checks {
         for (var name : below("expect.")) {
             if (Arrays.stream(Occurrence.values())
                     .anyMatch(it -> it.isOfPrograms() && it.label().equals(name.value()))) {
-                problems.add(name.place(), "'%s' needs programs".formatted(name.value()));
+                problems.add(name.place(), "'%s' requires programs".formatted(name.value()));
             }
         }
     }
@@ -87,13 +87,13 @@ final class ExpectationChecks extends Checks {
             if (isLaw) {
                 problems.add(
                         name.place(),
-                        "'%s' holds in every run, so none may break it; promises: %s"
+                        "'%s' is a built-in invariant, which no run may violate; guarantees: %s"
                                 .formatted(
                                         name.value(),
                                         Names.listed(
                                                 vocabulary.promises().stream().sorted().toList())));
             } else {
-                checkName("promise", name.value(), name.place(), vocabulary.promises());
+                checkName("guarantee", name.value(), name.place(), vocabulary.promises());
             }
         }
     }
@@ -106,7 +106,7 @@ final class ExpectationChecks extends Checks {
                 if (before != null && !before.equals(key)) {
                     problems.add(
                             name.place(),
-                            "'%s' stands in %s already; a run keeps it, breaks it, or may do either"
+                            "'%s' is already listed under %s; it must appear in only one of always, breaks and tolerates"
                                     .formatted(name.value(), before));
                 }
             }
@@ -121,7 +121,8 @@ final class ExpectationChecks extends Checks {
                     .filter(need -> !isThere(need))
                     .ifPresent(need ->
                             problems.add(
-                                    name.place(), "'%s' needs %s".formatted(name.value(), need)));
+                                    name.place(),
+                                    "'%s' requires %s".formatted(name.value(), need)));
         }
     }
 
@@ -175,7 +176,6 @@ final class ExpectationChecks extends Checks {
     private void unobserved(String what, Place place) {
         problems.add(
                 place,
-                "'%s' needs messages to be observed, but observe.messages is false"
-                        .formatted(what));
+                "'%s' requires recorded messages, but observe.messages is false".formatted(what));
     }
 }

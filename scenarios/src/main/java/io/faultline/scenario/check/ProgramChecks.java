@@ -42,8 +42,8 @@ final class ProgramChecks extends Checks {
                 .ifPresent(partitions ->
                         problems.add(
                                 partitions.place(),
-                                "the programs are the system, and there are no partitions beside"
-                                        + " them; leave 'partitions' out"));
+                                "a scenario with programs must not have shards; remove"
+                                        + " 'partitions'"));
         var programs = bindings.at("programs", Programs.class).orElseThrow().value();
         var missing = programs.missing();
         missing.ifPresent(mistake ->
@@ -67,8 +67,8 @@ final class ProgramChecks extends Checks {
                 .forEach(within ->
                         problems.add(
                                 within.place(),
-                                "nothing here says how long programs take; say it, as in 'within:"
-                                        + " 30s'"));
+                                "the deadline cannot be computed for programs; specify it, as in"
+                                        + " 'within: 30s'"));
     }
 
     /// The roles that faults ask for.
@@ -92,11 +92,11 @@ final class ProgramChecks extends Checks {
                     && pattern.kind() == BytesReceived.class) {
                 var size = pattern.values().get("size");
                 if (!hasPrograms()) {
-                    problems.add(found.place(), pattern.name() + " needs programs, which receive");
+                    problems.add(found.place(), pattern.name() + " requires programs");
                 } else if (size == null || size.equals(new Bytes(0))) {
                     problems.add(
                             found.place(),
-                            pattern.name() + " needs a size of more than 0B, as in size: 100KB");
+                            pattern.name() + " must have a size above 0B, as in size: 100KB");
                 }
             }
         }

@@ -75,8 +75,7 @@ final class ProtocolChecks extends Checks {
             if (majority.value().accusers(partitions) >= partitions) {
                 problems.add(
                         majority.place(),
-                        "a majority accuses no partition among fewer than three, but there"
-                                + " are "
+                        "accusation by a majority requires at least three shards; got "
                                 + partitions);
             }
         }
@@ -88,7 +87,7 @@ final class ProtocolChecks extends Checks {
                     bindings.at(watch.path() + "." + key, Integer.class)
                             .map(Binding::place)
                             .orElse(watch.place()),
-                    "%s must be less than the number of partitions, %s, but was %s"
+                    "%s must be less than the number of shards, %s; got %s"
                             .formatted(key, partitions, value));
         }
     }
@@ -122,14 +121,14 @@ final class ProtocolChecks extends Checks {
                 .forEach(node ->
                         problems.add(
                                 node.place(),
-                                "the coordinator's node is no member, and can neither lead nor"
+                                "the coordinator's node is not a member, so it can neither lead nor"
                                         + " vote"));
     }
 
     private void needsCoordinator(String part, Place place) {
         problems.add(
                 place,
-                "'%s' needs a coordinator that stays where it is; leave it out, or have leadership: fixed"
+                "'%s' requires a fixed coordinator; remove it, or set leadership: fixed"
                         .formatted(part));
     }
 
@@ -168,7 +167,7 @@ final class ProtocolChecks extends Checks {
     }
 
     private void needs(String what, String setting, Place place) {
-        problems.add(place, "'%s' needs %s in protocol".formatted(what, setting));
+        problems.add(place, "'%s' requires %s in protocol".formatted(what, setting));
     }
 
     /// Peers can be told only where there are any.
@@ -181,7 +180,8 @@ final class ProtocolChecks extends Checks {
                     .forEach(told ->
                             problems.add(
                                     told.place(),
-                                    "nodes do not look after themselves; give protocol.peers"));
+                                    "this action requires nodes that monitor themselves; set"
+                                            + " protocol.peers"));
         }
     }
 }

@@ -33,8 +33,8 @@ public final class Stranded {
                         .filter(planned -> planned.schedule() instanceof At)
                         .findFirst()
                         .map(planned ->
-                                ("the crash at %ss has no end, and nothing starts machines here, as"
-                                     + " recoveries did in %s; give it one with 'for: 1m', or say"
+                                ("the crash at %ss is permanent: recoveries do not restart nodes,"
+                                     + " as they did in %s; limit it with 'for: 1m', or set"
                                      + " protocol.recovery.starts: crashed")
                                         .formatted(
                                                 planned.earliest().toMillis() / 1000.0,

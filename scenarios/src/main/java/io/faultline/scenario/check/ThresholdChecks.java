@@ -83,7 +83,7 @@ final class ThresholdChecks extends Checks {
         if (!braces.matches("\\{[^{}]*}")) {
             problems.add(
                     place,
-                    "cannot read '%s'; tags stand in braces, as in %s{during:chaos}"
+                    "cannot parse '%s'; tags must be in braces, as in %s{during:chaos}"
                             .formatted(written.value(), metric));
             return false;
         }
@@ -96,18 +96,18 @@ final class ThresholdChecks extends Checks {
             if (parts.length != 2) {
                 problems.add(
                         place,
-                        "cannot read the tag '%s' of %s; a tag is written during:chaos"
+                        "cannot parse the tag '%s' of %s; a tag must be name:value, as in during:chaos"
                                 .formatted(pair.strip(), metric));
             } else if (!allowed.containsKey(tag)) {
                 problems.add(
                         place,
-                        "%s has no tag '%s'; it has %s%s%s"
+                        "%s has no tag '%s'; its tags are %s%s%s"
                                 .formatted(
                                         metric,
                                         tag,
                                         Names.listed(allowed.keySet()),
                                         Set.of("during", "by").containsAll(allowed.keySet())
-                                                ? ", since it is about the system as a whole"
+                                                ? ", because it measures the whole system"
                                                 : "",
                                         Names.hint(tag, allowed.keySet())));
             } else if (!given.add(tag)) {
@@ -129,7 +129,7 @@ final class ThresholdChecks extends Checks {
                         .filter(length -> length.value().isZero())
                         .isPresent()) {
             problems.add(
-                    place, "the phase '%s' has no length, so nothing is in it".formatted(value));
+                    place, "the phase '%s' has zero length, so it has no samples".formatted(value));
         }
     }
 

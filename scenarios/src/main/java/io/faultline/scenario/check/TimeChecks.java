@@ -52,7 +52,7 @@ final class TimeChecks extends Checks {
         if (length.compareTo(LONGEST) > 0) {
             problems.add(
                     place,
-                    "%s is too long; the longest that can be said is %s, which is 54 years"
+                    "%s is too long; the maximum is %s (54 years)"
                             .formatted(Durations.print(length), Durations.print(LONGEST)));
         }
     }
@@ -110,7 +110,7 @@ final class TimeChecks extends Checks {
             var more =
                     outages.size() == 1
                             ? ""
-                            : "; so do %s, and 'during' in place of 'at' ends them all"
+                            : "; the same applies to %s; use 'during' instead of 'at' to end them all"
                                     .formatted(Quantity.count(outages.size() - 1, "more outage"));
             problems.add(
                     first.place(),
@@ -142,7 +142,7 @@ final class TimeChecks extends Checks {
             if (period.compareTo(window) >= 0) {
                 problems.add(
                         every.place(),
-                        "every %s is never in a window of %s"
+                        "every %s never fires in a window of %s; the period must be shorter than the window"
                                 .formatted(Durations.print(period), Durations.print(window)));
             }
             checkOften(every, window.toNanos() / (double) period.toNanos());
@@ -172,7 +172,7 @@ final class TimeChecks extends Checks {
                     schedule.place(),
                     String.format(
                             Locale.ROOT,
-                            "this fault would strike %.0f times; %d is the limit",
+                            "this fault would be injected %.0f times; the limit is %d",
                             times,
                             MOST_STRIKES));
         }
@@ -185,7 +185,7 @@ final class TimeChecks extends Checks {
     }
 
     private static String afterTheEnd(Duration time, Duration end) {
-        return "%s lies after the end of the run, which is at %s"
+        return "%s is after the end of the run at %s"
                 .formatted(Durations.print(time), Durations.print(end));
     }
 
@@ -198,7 +198,7 @@ final class TimeChecks extends Checks {
     }
 
     private static String afterChaos(Duration begin, Duration chaos) {
-        return "no fault may begin after chaos, which is over at %s, but this begins at %s"
+        return "a fault must begin before chaos ends at %s; got %s"
                 .formatted(Durations.print(chaos), Durations.print(begin));
     }
 }

@@ -39,7 +39,7 @@ final class TopologyChecks extends Checks {
         }
         for (var partition : bindings.all(PartitionId.class)) {
             if (partition.value().rank() >= partitions) {
-                unknown("partition", partition, range("P", partitions), List.of());
+                unknown("shard", partition, range("P", partitions), List.of());
             }
         }
     }
@@ -100,7 +100,7 @@ final class TopologyChecks extends Checks {
         var regions = new ArrayList<String>();
         for (var region : below("topology.regions[")) {
             if (regions.contains(region.value())) {
-                problems.add(region.place(), "region '" + region.value() + "' is named twice");
+                problems.add(region.place(), "region '" + region.value() + "' is listed twice");
             }
             regions.add(region.value());
         }
@@ -198,9 +198,9 @@ final class TopologyChecks extends Checks {
             if (all && partitions > 0 && budget.value().allowed(partitions) == 0) {
                 problems.add(
                         budget.place(),
-                        "of %s, this budget allows none to be out; every fault that"
-                                        .formatted(Quantity.count(partitions, "partition"))
-                                + " takes any out would be skipped");
+                        "with %s, this budget allows none to be unavailable; every fault that"
+                                        .formatted(Quantity.count(partitions, "shard"))
+                                + " makes one unavailable would be skipped");
             }
         }
     }

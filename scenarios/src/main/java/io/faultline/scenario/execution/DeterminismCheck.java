@@ -121,7 +121,7 @@ public record DeterminismCheck(
         try {
             return run.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a second run broke down", e.getCause());
+            throw new IllegalStateException("the rerun failed with an error", e.getCause());
         }
     }
 

@@ -92,7 +92,7 @@ final class ForkedRunner implements Runner {
     static List<String> options(String system) {
         if (!system.equals("Linux")) {
             throw unable(
-                    "programs run in virtual time on Linux, and not on %s; run this in a Linux container: docker run --rm --volume \"$PWD:/work\" faultline run FILE (docs/guide/install.md has its image)"
+                    "programs require Linux, but this is %s; use a Linux container: docker run --rm --volume \"$PWD:/work\" faultline run FILE (see docs/guide/install.md for the image)"
                             .formatted(system));
         }
         try {
@@ -114,7 +114,7 @@ final class ForkedRunner implements Runner {
         } catch (IllegalStateException e) {
             throw unable(e.getMessage());
         } catch (IOException e) {
-            throw new UncheckedIOException("the JDK in which programs run cannot be made", e);
+            throw new UncheckedIOException("cannot build the patched JDK for programs", e);
         }
     }
 

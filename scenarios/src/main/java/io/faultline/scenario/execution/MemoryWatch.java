@@ -97,8 +97,8 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
                                 judgement.concern(),
                                 judgement.answer(),
                                 remedy.orElse(
-                                        ("memory was full at %s: allow the %s GB that all of it"
-                                             + " takes with FAULTLINE_JAVA_OPTS=-Xmx%sg, or observe"
+                                        ("out of memory at %s: allow the %s GB that the full run"
+                                             + " needs with FAULTLINE_JAVA_OPTS=-Xmx%sg, or record"
                                              + " less, with shorter phases or observe: { messages:"
                                              + " false }")
                                                 .formatted(outcome.clock(), needed, needed))));

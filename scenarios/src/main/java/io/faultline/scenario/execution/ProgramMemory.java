@@ -130,7 +130,7 @@ final class ProgramMemory implements AutoCloseable {
                                 Long.compare(
                                         a.characters + a.lines * PER_LINE,
                                         b.characters + b.lines * PER_LINE)));
-        return "%s has printed %s (%s) by %s, more than a heap of %s can keep; lower its log level"
+        return "%s printed %s (%s) by %s, more than a heap of %s can hold; lower its log level"
                 .formatted(
                         most.getKey(),
                         Quantity.count(most.getValue().lines, "line"),
@@ -142,14 +142,14 @@ final class ProgramMemory implements AutoCloseable {
     private static String leak(SimTime now) {
         return GuestJvm.dissect()
                 .map(largest ->
-                        "%s is out of memory at %s: it holds %s of the heap of %s that all programs share; look for a leak"
+                        "%s is out of memory at %s: it holds %s of the %s heap that all programs share; look for a leak"
                                 .formatted(
                                         largest.host(),
                                         now,
                                         megabytes(largest.bytes()),
                                         megabytes(HEAP)))
                 .orElse(
-                        "the programs are out of memory at %s, and none holds much of the heap of %s; look for a large allocation or for large files that are never synced"
+                        "the programs are out of memory at %s, but none holds much of the %s heap; look for a large allocation or for large files that are never fsynced"
                                 .formatted(now, megabytes(HEAP)));
     }
 

@@ -94,7 +94,7 @@ public final class Binder {
 
     Object value(Type type, Yaml node, String path, String label) {
         if (node instanceof Scalar(var place, _, var kind) && kind == Yaml.Type.NULL) {
-            problems.add(place, "'" + label + "' has no value; give it one, or leave the key out");
+            problems.add(place, "'" + label + "' has no value; give it one, or remove the key");
             return FAILED;
         }
         if (node instanceof Scalar refused && refused.type() == Yaml.Type.REFUSED) {
@@ -131,7 +131,7 @@ public final class Binder {
         } else if (raw.isSealed()) {
             return kind(raw, node, path, label);
         }
-        throw new IllegalStateException("no way to write a " + type + " in a file: " + path);
+        throw new IllegalStateException("type " + type + " cannot be written in a file: " + path);
     }
 
     private Object list(Type element, Yaml node, String path, String label) {
@@ -195,7 +195,7 @@ public final class Binder {
                 if (given.isEmpty()) {
                     problems.add(
                             node.place(),
-                            "'%s' needs 'kind'; known: %s"
+                            "'%s' requires 'kind'; known: %s"
                                     .formatted(label, Names.listed(Names.kinds(family).keySet())));
                     yield FAILED;
                 }
@@ -231,7 +231,8 @@ public final class Binder {
         var given = mapping.get(Own.CLASS);
         if (given.isEmpty()) {
             problems.add(
-                    node.place(), "'" + label + "' needs 'class', the full name of one of yours");
+                    node.place(),
+                    "'" + label + "' requires 'class', the fully qualified name of a custom class");
             return Optional.empty();
         }
         var name = scalars.value(String.class, given.get(), Own.CLASS);
@@ -318,7 +319,7 @@ public final class Binder {
         if (mapping.entries().size() != 1) {
             problems.add(
                     mapping.place(),
-                    "an entry of '%s' has exactly one key; this has %s"
+                    "an entry of '%s' must have exactly one key; got %s"
                             .formatted(
                                     label,
                                     Names.listed(
@@ -341,10 +342,11 @@ public final class Binder {
     private Object components(
             Class<?> type,
             List<Component> components,
-            Mapping mapping,
+            Mapping written,
             String path,
             String label,
             List<Object> first) {
+        var mapping = FormerKeys.renamed(written, components, problems);
         boolean known = knowsKeys(components, mapping, label);
         var values = new ArrayList<>(first);
         for (var component : components) {
@@ -419,7 +421,7 @@ public final class Binder {
                 if (!word.text().equals(Unlimited.WORD)) {
                     problems.add(
                             word.place(),
-                            "'%s' takes a whole number or %s, but was '%s'"
+                            "'%s' must be a whole number or %s; got '%s'"
                                     .formatted(name, Unlimited.WORD, word.text()));
                     return FAILED;
                 }
@@ -440,7 +442,7 @@ public final class Binder {
             return FAILED;
         }
         var why = component.description().isEmpty() ? "" : ": " + component.description();
-        problems.add(mapping.place(), "'" + label + "' needs '" + name + "'" + why);
+        problems.add(mapping.place(), "'" + label + "' requires '" + name + "'" + why);
         return FAILED;
     }
 
@@ -492,7 +494,7 @@ public final class Binder {
             if (mapping.entries().stream().noneMatch(e -> stands(e, mapping, beside, family))) {
                 problems.add(
                         mapping.place(),
-                        "no %s; one of these is needed: %s"
+                        "missing %s; add one of: %s"
                                 .formatted(family, Names.listed(kinds.keySet())));
             }
             return FAILED;
@@ -501,7 +503,7 @@ public final class Binder {
             var names = found.stream().map(Entry::name).toList();
             problems.add(
                     found.get(1).key().place(),
-                    "an entry has one %s, but this has %s; make it %s entries"
+                    "an entry must have one %s; got %s; split it into %s entries"
                             .formatted(family, String.join(" and ", names), names.size()));
             return FAILED;
         }
@@ -526,7 +528,7 @@ public final class Binder {
         if (entries.size() != 1) {
             problems.add(
                     place,
-                    "'%s' takes one observation, but this has %s"
+                    "'%s' must be one observation; got %s"
                             .formatted(label, Quantity.count(entries.size(), "key")));
             return FAILED;
         }
@@ -560,7 +562,7 @@ public final class Binder {
             if (component == null) {
                 problems.add(
                         given.key().place(),
-                        "%s has no '%s'; it has %s%s"
+                        "%s has no field '%s'; its fields are %s%s"
                                 .formatted(
                                         entry.name(),
                                         given.name(),
@@ -612,7 +614,7 @@ public final class Binder {
                     known = false;
                     problems.add(
                             entry.key().place(),
-                            "'%s' came with %s, and this file is of %s; './faultline upgrade' makes it one of %s"
+                            "'%s' requires %s, but this file is %s; run './faultline upgrade' to convert it to %s"
                                     .formatted(
                                             entry.name(),
                                             version.today(),

@@ -64,11 +64,12 @@ record Blanks(String file, String[] lines) {
     static String message(Place place) {
         char blank = place.source().charAt(place.column() - 1);
         boolean isSeen = Character.isSpaceChar(blank);
-        return "U+%04X stands here, %s"
+        return "found U+%04X, %s"
                 .formatted(
                         (int) blank,
                         isSeen
-                                ? "which looks like a space and is none; type a space in its place"
-                                : "which cannot be seen; delete it, and see that a space is left");
+                                ? "which looks like a space but is not; replace it with a space"
+                                : "which is invisible; delete it, and make sure that a space"
+                                        + " remains");
     }
 }

@@ -23,7 +23,7 @@ final class Choices {
     static final Syntax<MessageType> MESSAGES =
             new Syntax<>(
                     MessageType.class,
-                    "a kind of messages",
+                    "a message kind",
                     pattern(MessageKind.class, "own\\.\\S+"),
                     "heartbeat",
                     Choices::messages,
@@ -54,7 +54,7 @@ final class Choices {
         var name = text.substring(OWN.length());
         if (name.isBlank()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' lacks the name of the message, as in own.Vote");
+                    "'" + text + "' must include the message name, as in own.Vote");
         }
         return new OwnMessages(name);
     }

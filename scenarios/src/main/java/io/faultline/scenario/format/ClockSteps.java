@@ -11,7 +11,7 @@ final class ClockSteps {
     static final Syntax<ClockStep> SYNTAX =
             new Syntax<>(
                     ClockStep.class,
-                    "a step of a clock",
+                    "a clock step",
                     "[+-]?" + Durations.PATTERN,
                     "+500ms",
                     ClockSteps::parse,
@@ -22,7 +22,7 @@ final class ClockSteps {
         long nanos = Durations.parse(text.replaceFirst("^[+-]", "")).toNanos();
         if (nanos == 0) {
             throw new IllegalArgumentException(
-                    "'" + text + "' sets no clock; write how far: +500ms forward, -2s back");
+                    "'" + text + "' is not a clock step; write +500ms for forward or -2s for back");
         }
         return new ClockStep(back ? -nanos : nanos);
     }

@@ -54,7 +54,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
                     var all = rows(file, text, separator, MOST_ROWS + 1 + i + 1);
                     if (all.size() > MOST_ROWS + i + 1) {
                         throw new IllegalArgumentException(
-                                "too long; a file has at most 200 000 rows");
+                                "too long; a file must have at most 200 000 rows");
                     }
                     return Optional.of(
                             new Csv(separator, all.get(i), all.subList(i + 1, all.size())));
@@ -78,7 +78,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
                 }
             }
         } catch (CsvParseException e) {
-            throw new IllegalArgumentException("not CSV: " + e.getMessage(), e);
+            throw new IllegalArgumentException("not valid CSV: " + e.getMessage(), e);
         }
         return rows;
     }
@@ -96,7 +96,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
                 }
             }
         } catch (CsvParseException e) {
-            throw new IllegalArgumentException("not CSV: " + e.getMessage(), e);
+            throw new IllegalArgumentException("not valid CSV: " + e.getMessage(), e);
         }
     }
 

@@ -62,7 +62,7 @@ record Dates(Order order) {
             boolean isDay = order == Order.DAY || numbers.group("mark").equals(".");
             if (!isDay && order == Order.UNKNOWN) {
                 throw new IllegalArgumentException(
-                        "'%s' may have the day first or the month; save the column as dates such as 2005-06-21 10:54"
+                        "'%s' is ambiguous: the day or the month may come first; save the column as dates such as 2005-06-21 10:54"
                                 .formatted(text));
             }
             return yearFirst(

@@ -101,7 +101,7 @@ record Decimals(char mark, boolean isCertain) {
 
     private static IllegalArgumentException ambiguous(String text) {
         return new IllegalArgumentException(
-                "'%s' may be a fraction or thousands; write it with its unit, as in 1.234s or 1234s"
+                "'%s' is ambiguous: the separator may mark decimals or thousands; add a unit, as in 1.234s or 1234s"
                         .formatted(text));
     }
 }

@@ -114,7 +114,7 @@ final class Distributions {
         }
         if (!text.endsWith(")")) {
             throw new IllegalArgumentException(
-                    "'%s' has no closing bracket; inside of { } and [ ], where a comma ends a value, it has to be in quotes"
+                    "'%s' has no closing parenthesis; inside { } and [ ] a comma ends a value, so put the distribution in quotes"
                             .formatted(text));
         }
         var name = text.substring(0, bracket).strip();
@@ -209,7 +209,7 @@ final class Distributions {
             int at = equals < 0 ? i : names.indexOf(name);
             if (equals >= 0 && at < 0) {
                 throw new IllegalArgumentException(
-                        "%s has no '%s'; it takes %s%s"
+                        "%s has no parameter '%s'; it takes %s%s"
                                 .formatted(
                                         form.name,
                                         name,
@@ -228,7 +228,7 @@ final class Distributions {
         }
         if (given.contains(null)) {
             throw new IllegalArgumentException(
-                    "%s needs %s, as in %s"
+                    "%s requires %s, as in %s"
                             .formatted(form.name, names.get(given.indexOf(null)), form.example()));
         }
         var values = new double[names.size()];
@@ -251,7 +251,7 @@ final class Distributions {
             var count = star < 0 ? "1" : argument.substring(star + 1).strip();
             if (!count.matches("0*[1-9]\\d{0,14}")) {
                 throw new IllegalArgumentException(
-                        "'%s' is not how often there is a value, as in empirical(1ms*120,2ms*3)"
+                        "'%s' is not a valid count; write value*count, as in empirical(1ms*120,2ms*3)"
                                 .formatted(count));
             }
             var value = star < 0 ? argument : argument.substring(0, star).strip();
@@ -260,13 +260,14 @@ final class Distributions {
         try {
             return Histogram.of(counts);
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException(text + ": these are too many", e);
+            throw new IllegalArgumentException(text + ": the count is too large", e);
         }
     }
 
     private static double[] durations(List<String> arguments) {
         if (arguments.isEmpty()) {
-            throw new IllegalArgumentException("empirical needs values, as in empirical(1ms,2ms)");
+            throw new IllegalArgumentException(
+                    "empirical requires values, as in empirical(1ms,2ms)");
         }
         return arguments.stream().mapToDouble(Distributions::nanos).toArray();
     }
@@ -278,7 +279,7 @@ final class Distributions {
     private static Uniform uniform(double lo, double hi) {
         if (hi <= lo) {
             throw new IllegalArgumentException(
-                    "the range %s..%s %s; it goes from the lesser to the greater value"
+                    "the range %s..%s %s; the first value must be less than the second"
                             .formatted(
                                     time(lo), time(hi), lo == hi ? "is empty" : "runs backwards"));
         }
@@ -288,8 +289,7 @@ final class Distributions {
     private static LogNormal logNormal(double p50, double p99) {
         if (p99 <= p50) {
             throw new IllegalArgumentException(
-                    "p99 must be longer than p50, but they are %s and %s"
-                            .formatted(time(p99), time(p50)));
+                    "p99 must be longer than p50; got %s and %s".formatted(time(p99), time(p50)));
         }
         return new LogNormal(p50, p99);
     }
@@ -301,7 +301,7 @@ final class Distributions {
     private static Triangular triangular(double lo, double mode, double hi) {
         if (lo >= hi || mode < lo || mode > hi) {
             throw new IllegalArgumentException(
-                    "the least, the most likely and the greatest value are in this order, but were"
+                    "the values must be in the order minimum, mode, maximum; got"
                             + " %s, %s and %s".formatted(time(lo), time(mode), time(hi)));
         }
         return new Triangular(lo, mode, hi);
@@ -315,7 +315,7 @@ final class Distributions {
     private static int whole(String name, double number) {
         if (number != Math.rint(number) || number < 1 || number > 1_000_000) {
             throw new IllegalArgumentException(
-                    name + " must be a whole number from 1, but was " + Numbers.plain(number));
+                    name + " must be a whole number of at least 1; got " + Numbers.plain(number));
         }
         return (int) number;
     }
@@ -332,7 +332,7 @@ final class Distributions {
         var number = Numbers.decimal(text);
         if (number == null) {
             throw new IllegalArgumentException(
-                    name + " is a plain number, such as 2 or 1.5, but was '" + text + "'");
+                    name + " must be a plain number, such as 2 or 1.5; got '" + text + "'");
         }
         return number.doubleValue();
     }

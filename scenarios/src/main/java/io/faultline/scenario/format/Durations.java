@@ -66,7 +66,7 @@ public final class Durations {
         var nanos = nanos(text);
         if (nanos.signum() > 0 && nanos.compareTo(BigDecimal.ONE) < 0) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a whole number of nanoseconds; nothing is shorter");
+                    "'" + text + "' is not a whole number of nanoseconds, the smallest unit");
         }
         return Duration.ofNanos(nanos.setScale(0, RoundingMode.HALF_UP).longValueExact());
     }
@@ -103,7 +103,7 @@ public final class Durations {
         if (text.startsWith("-")) {
             nanos(text.substring(1)); // It may have another fault that is worth saying first.
             throw new IllegalArgumentException(
-                    "'" + text + "' is negative; a duration is at least 0s");
+                    "'" + text + "' is negative; a duration must be at least 0s");
         }
         var sum = BigDecimal.ZERO;
         long last = Long.MAX_VALUE;
@@ -164,7 +164,7 @@ public final class Durations {
             throw new IllegalArgumentException(
                     "unknown unit '"
                             + unit
-                            + "'; a duration is in "
+                            + "'; a duration must be in "
                             + String.join(", ", NANOS.keySet())
                             + (meant == null ? "" : " — did you mean '" + meant + "'?"));
         }

@@ -11,7 +11,7 @@ final class Ids {
     static final Syntax<PartitionId> PARTITION =
             new Syntax<>(
                     PartitionId.class,
-                    "a partition",
+                    "a shard",
                     "P[0-9]+",
                     "P3",
                     Ids::partition,
@@ -27,7 +27,7 @@ final class Ids {
             var digits = text.replaceAll("[^0-9]", "");
             boolean meant = !digits.isEmpty() && digits.length() <= 6 && text.length() < 16;
             throw new IllegalArgumentException(
-                    "'%s' is not a partition; partitions are called P0, P1, …%s"
+                    "'%s' is not a shard; shards are named P0, P1, …%s"
                             .formatted(
                                     text,
                                     meant
@@ -40,7 +40,7 @@ final class Ids {
     private static NodeId node(String text) {
         if (text.isBlank()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a node; nodes are called n0, n1, … and coordinator");
+                    "'" + text + "' is not a node; nodes are named n0, n1, … and coordinator");
         }
         return new NodeId(text);
     }

@@ -58,7 +58,7 @@ public record Inputs(Optional<Path> folder, Problems problems, Consumer<String> 
         if (beside.isEmpty()) {
             problems.add(
                     named,
-                    "'%s' cannot be found, since this scenario is not read from a file"
+                    "'%s' cannot be resolved, because this scenario was not read from a file"
                             .formatted(file));
             return Optional.empty();
         }
@@ -66,37 +66,37 @@ public record Inputs(Optional<Path> folder, Problems problems, Consumer<String> 
         try {
             path = beside.get().resolve(file);
         } catch (InvalidPathException e) {
-            problems.add(named, "'%s' is not the name of a file".formatted(file));
+            problems.add(named, "'%s' is not a valid file name".formatted(file));
             return Optional.empty();
         }
         try {
             var bytes = Texts.read(path);
             if (bytes.isEmpty()) {
-                problems.add(named, path + " is too long; a file has at most 64 MB");
+                problems.add(named, path + " is too large; a file must be at most 64 MB");
                 return Optional.empty();
             }
             var foreign = NoText.kind(bytes.get());
             if (foreign.isPresent()) {
-                problems.add(named, path + " is no text but " + foreign.get());
+                problems.add(named, path + " is not text; it is " + foreign.get());
                 return Optional.empty();
             }
             return Optional.of(decoded(path.toString(), bytes.get(), encoding));
         } catch (NoSuchFileException e) {
             problems.add(named, "no such file: " + path);
         } catch (AccessDeniedException e) {
-            problems.add(named, path + " may not be read");
+            problems.add(named, path + " cannot be read: permission denied");
         } catch (CharacterCodingException e) {
-            problems.add(named, path + " is not text in " + encoding.orElse("UTF-8"));
+            problems.add(named, path + " is not valid " + encoding.orElse("UTF-8"));
         } catch (IOException e) {
             problems.add(
                     named,
                     Files.isDirectory(path)
-                            ? path + " is a folder"
+                            ? path + " is a directory"
                             : path + " cannot be read: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             problems.add(
                     named,
-                    "unknown encoding '%s'; known are UTF-8, UTF-16, windows-1252 and others"
+                    "unknown encoding '%s'; use a name such as UTF-8, UTF-16 or windows-1252"
                             .formatted(encoding.orElse("")));
         }
         return Optional.empty();

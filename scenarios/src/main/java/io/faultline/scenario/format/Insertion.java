@@ -66,7 +66,7 @@ public final class Insertion {
             }
             parent = below.get();
         }
-        throw new IllegalArgumentException("it has " + String.join(".", path) + " already");
+        throw new IllegalArgumentException(String.join(".", path) + " is already set");
     }
 
     /// Puts an entry into what is there: a mapping, or the name of a kind that stands alone.

@@ -84,7 +84,7 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
         if (!broken.isEmpty()) {
             inputs.remarks()
                     .accept(
-                            "%s: line %s is no whole interval%s, and left out"
+                            "%s: skipped line %s%s: not a complete interval"
                                     .formatted(input.name(), broken.getFirst(), more(broken)));
         }
         return counts;
@@ -92,20 +92,18 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
 
     private static String more(ArrayList<Integer> broken) {
         int more = broken.size() - 1;
-        return more == 0
-                ? ""
-                : ", nor " + (more == 1 ? "is" : "are") + " " + Quantity.count(more, "more line");
+        return more == 0 ? "" : " and " + Quantity.count(more, "more line");
     }
 
     private String whyEmpty(TreeSet<String> tags, ArrayList<Integer> broken) {
         if (!tags.stream().allMatch(String::isEmpty)) {
-            return "has no values %s; its tags are %s, and one is chosen by tag="
+            return "has no values %s; its tags are %s; choose one with tag="
                     .formatted(
                             wanted.map(tag -> "with the tag " + tag).orElse("without a tag"),
                             Names.listed(tags));
         }
         return tags.isEmpty() && !broken.isEmpty()
-                ? "line %s is no whole interval of a log of HdrHistogram, nor is any other"
+                ? "has no complete HdrHistogram interval; the first invalid line is %s"
                         .formatted(broken.getFirst())
                 : "has no values";
     }
@@ -114,14 +112,14 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
         boolean isOurs = input.text().contains(OWN);
         if (isOurs && unit.filter(it -> it != TimeUnit.NS).isPresent()) {
             throw new IllegalArgumentException(
-                    "is a log of Faultline, which counts nanoseconds, but the scenario says %s;"
+                    "is a Faultline log, which is in nanoseconds, but the scenario says %s;"
                                     .formatted(unit.get().symbol())
-                            + " leave the unit out");
+                            + " remove the unit");
         }
         return unit.or(() -> Optional.of(TimeUnit.NS).filter(_ -> isOurs))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "a log of HdrHistogram does not say its unit; say it, as in"
+                                "an HdrHistogram log does not record its unit; specify it, as in"
                                         + " empirical(rtt.hlog,us)"));
     }
 

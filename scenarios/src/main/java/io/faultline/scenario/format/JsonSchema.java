@@ -148,7 +148,7 @@ public final class JsonSchema {
                 () ->
                         object(
                                 "description",
-                                "a class of your own, with its parameters",
+                                "a custom class and its parameters",
                                 "type",
                                 "object",
                                 "properties",
@@ -156,7 +156,8 @@ public final class JsonSchema {
                                         Own.CLASS,
                                         object(
                                                 "description",
-                                                "its full name, such as com.acme.Brownout",
+                                                "the fully qualified class name, such as"
+                                                        + " com.acme.Brownout",
                                                 "type",
                                                 "string")),
                                 "required",
@@ -234,7 +235,7 @@ public final class JsonSchema {
     private SequencedMap<String, Object> record(List<Component> components) {
         var properties = object();
         var required = new ArrayList<Object>();
-        var families = new ArrayList<Object>();
+        var conditions = new ArrayList<Object>();
         Object others = false;
         for (var component : components) {
             if (!version.has(component)) {
@@ -247,7 +248,7 @@ public final class JsonSchema {
             if (component.isInline()) {
                 var family = family(component.type());
                 properties.putAll(family);
-                families.add(
+                conditions.add(
                         object(
                                 "oneOf",
                                 family.keySet().stream()
@@ -256,11 +257,16 @@ public final class JsonSchema {
                 continue;
             }
             properties.put(component.name(), property(component));
+            if (!component.formerly().isEmpty()) {
+                properties.put(component.formerly(), formerProperty(component));
+                var both = List.of(component.name(), component.formerly());
+                conditions.add(object("not", object("required", both)));
+            }
             if (!component.table().isEmpty()) {
                 var file =
                         object(
                                 "description",
-                                "a CSV file with " + component.name() + ", beside this file");
+                                "a CSV file with " + component.name() + ", relative to this file");
                 file.putAll(typeOf(TableFile.class));
                 properties.put(component.table(), file);
             }
@@ -273,8 +279,8 @@ public final class JsonSchema {
         if (!required.isEmpty()) {
             record.put("required", required);
         }
-        if (!families.isEmpty()) {
-            record.put("allOf", families);
+        if (!conditions.isEmpty()) {
+            record.put("allOf", conditions);
         }
         return record;
     }
@@ -302,6 +308,14 @@ public final class JsonSchema {
         if (!byDefault.isEmpty()) {
             property.put("default", standard(byDefault));
         }
+        return property;
+    }
+
+    private SequencedMap<String, Object> formerProperty(Component component) {
+        var property = property(component);
+        property.remove("default");
+        property.put("description", "the former name of " + component.name());
+        property.put("deprecated", true);
         return property;
     }
 

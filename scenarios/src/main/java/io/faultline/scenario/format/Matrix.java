@@ -38,11 +38,11 @@ public final class Matrix {
     /// A CSV file that stands for a matrix; its name alone will do.
     @Shorthand("file")
     public record MatrixFile(
-            @Setting("a CSV file with a row and a column for each region, beside this file")
+            @Setting("a CSV file with a row and a column for each region, relative to this file")
                     String file,
-            @Setting("what its numbers count; what its first cell says if left out")
+            @Setting("the unit of the numbers in the file; default: the unit in the first cell")
                     Optional<TimeUnit> unit,
-            @Setting("the encoding of the file, such as windows-1252; Unicode if left out")
+            @Setting("the encoding of the file, such as windows-1252; default: Unicode")
                     Optional<String> encoding) {}
 
     /// Whether a value names a file, and is no matrix itself.
@@ -67,7 +67,7 @@ public final class Matrix {
             if (csv.isEmpty()) {
                 problems.add(
                         named,
-                        "%s has no row with the names of regions; those of this scenario are %s"
+                        "%s has no header row of region names; this scenario's regions are %s"
                                 .formatted(input.name(), Names.listed(places)));
                 return Optional.empty();
             }
@@ -118,12 +118,12 @@ public final class Matrix {
                 }
                 if (Times.number(cell.text()).isEmpty() && known.containsKey(plain(cell.text()))) {
                     throw new IllegalArgumentException(
-                            "line %s names two regions, '%s' and '%s'; a matrix has a row and a column"
+                            "line %s names two regions, '%s' and '%s'; a matrix must have a row and a column"
                                             .formatted(
                                                     cell.place().line(),
                                                     from.get().text(),
                                                     cell.text())
-                                    + " for each region, and not a row for each pair");
+                                    + " for each region, not a row for each pair");
                 }
                 var time = time(cell, times, unit);
                 if (time.filter(it -> it.text().equals("0ms")).isPresent()) {
@@ -136,7 +136,7 @@ public final class Matrix {
         }
         if (seen.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no row begins with the name of a region; those of this scenario are "
+                    "no row begins with a region name; this scenario's regions are "
                             + Names.listed(places));
         }
         remark(input, seen, others, unmeasured);
@@ -160,7 +160,7 @@ public final class Matrix {
         var said = TimeUnit.in(corner);
         if (said.isPresent() && file.unit().isPresent() && !said.equals(file.unit())) {
             throw new IllegalArgumentException(
-                    "the first cell says %s, but the scenario says %s; leave one of them out"
+                    "the first cell says %s, but the scenario says %s; remove one of them"
                             .formatted(said.get().symbol(), file.unit().get().symbol()));
         }
         return file.unit().or(() -> said);
@@ -173,7 +173,7 @@ public final class Matrix {
         if (!others.isEmpty()) {
             inputs.remarks()
                     .accept(
-                            "%s: %s of it %s not in this scenario"
+                            "%s: %s in the file %s not in this scenario"
                                     .formatted(
                                             input.name(),
                                             Quantity.count(others.size(), "region"),
@@ -218,7 +218,7 @@ public final class Matrix {
     private Optional<Scalar> time(Scalar cell, Times times, Optional<TimeUnit> unit) {
         if (unit.isEmpty() && Decimals.NUMBER.matcher(cell.text()).matches()) {
             throw new IllegalArgumentException(
-                    "'%s' has no unit; write it into the first cell, or roundTrips: { file: FILE,"
+                    "'%s' has no unit; put the unit in the first cell, or write roundTrips: { file: FILE,"
                                     .formatted(cell.text())
                             + " unit: ms }");
         }

@@ -111,7 +111,7 @@ public record Measured(Inputs inputs, Problems problems) {
                         .collect(Collectors.joining("\n", "", "\n"));
         if (kept.lines().count() < 2) {
             throw new IllegalArgumentException(
-                    "%s: no line has the text '%s'".formatted(input.name(), text));
+                    "%s: no line contains '%s'".formatted(input.name(), text));
         }
         return new Input(input.name(), input.bytes(), kept, input.isLegacy());
     }
@@ -129,7 +129,7 @@ public record Measured(Inputs inputs, Problems problems) {
                 problems.add(
                         named.place(),
                         "empirical takes a file and its unit, column, tag or encoding, as in"
-                                + " empirical(rtt.csv,ms), and not '%s'".formatted(argument));
+                                + " empirical(rtt.csv,ms); got '%s'".formatted(argument));
                 return Map.of();
             }
             options.put(name, argument.substring(equals + 1).strip());
@@ -171,7 +171,7 @@ public record Measured(Inputs inputs, Problems problems) {
                                 millis.movePointRight(6).divide(BigDecimal.TWO), 1L, Long::sum));
         inputs.remarks()
                 .accept(
-                        "%s: ping measures there and back, so half of each of %s counts"
+                        "%s: ping measures round trips, so each time is halved (%s)"
                                 .formatted(
                                         input.name(),
                                         Quantity.count(

@@ -17,7 +17,7 @@ final class NoText {
 
     static {
         KINDS.put("PK\u0003\u0004", "a workbook or another ZIP archive" + SAVE);
-        KINDS.put("\u00D0\u00CF\u0011\u00E0", "a workbook of an old Excel" + SAVE);
+        KINDS.put("\u00D0\u00CF\u0011\u00E0", "a legacy Excel workbook" + SAVE);
         KINDS.put("\u001F\u008B", "compressed by gzip; unpack it first");
         KINDS.put("BZh", "compressed by bzip2; unpack it first");
         KINDS.put("\u00FD7zXZ", "compressed by xz; unpack it first");

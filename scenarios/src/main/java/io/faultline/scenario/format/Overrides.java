@@ -7,6 +7,7 @@ import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Settings from the command line, put into the tree of a file before anything is made of it, so
 /// that they meet the same errors: `--set protocol.detector.suspect=3s`, `--set faults[0].at=4s`.
@@ -23,16 +24,18 @@ public final class Overrides {
     }
 
     private final Place place;
+    private final Function<String, List<String>> spellings;
     private final Problems problems;
 
-    private Overrides(Place place, Problems problems) {
+    private Overrides(Place place, Function<String, List<String>> spellings, Problems problems) {
+        this.spellings = spellings;
         this.place = place;
         this.problems = problems;
     }
 
     /// Reads the text behind the equals sign; null if it is malformed, which is reported.
     public static Yaml value(String text, Place place, Problems problems) {
-        return new Overrides(place, problems).value(text);
+        return new Overrides(place, List::of, problems).value(text);
     }
 
     /// Removes a setting whose path consists of plain keys.
@@ -53,6 +56,7 @@ public final class Overrides {
     /// @param parameters the key of the mapping that holds the parameters; a path that is the name
     ///   of a parameter means that one
     /// @param keys the keys of the top level
+    /// @param formerKeys lets a path replace a setting that the tree has under its other key
     public static Mapping put(
             Mapping root,
             String path,
@@ -60,6 +64,7 @@ public final class Overrides {
             Place place,
             String parameters,
             List<String> keys,
+            FormerKeys formerKeys,
             Problems problems) {
         var names = Parameters.names(root, parameters);
         var whole = names.contains(path) ? parameters + "." + path : path;
@@ -69,7 +74,7 @@ public final class Overrides {
             problems.add(place, "unknown setting '%s'%s".formatted(path, Names.known(path, known)));
             return root;
         }
-        var overrides = new Overrides(place, problems);
+        var overrides = new Overrides(place, formerKeys::spellings, problems);
         var steps = overrides.steps(whole);
         return steps.isEmpty() || value == null
                 ? root
@@ -128,20 +133,25 @@ public final class Overrides {
             case Sequence list ->
                     refuse(
                             node,
-                            "'%s' is a list; say which entry: %s"
+                            "'%s' is a list and requires an index: %s"
                                     .formatted(
                                             path,
-                                            list.items().isEmpty() ? "it is empty" : path + "[0]"));
-            case Mapping _ -> refuse(node, "'%s' is a mapping, and has no numbers".formatted(path));
+                                            list.items().isEmpty()
+                                                    ? "the list is empty"
+                                                    : path + "[0]"));
+            case Mapping _ ->
+                    refuse(node, "'%s' is a mapping and cannot be indexed".formatted(path));
             case Scalar _ ->
-                    refuse(node, "'%s' is a single value; nothing is inside".formatted(path));
+                    refuse(
+                            node,
+                            "'%s' is a single value and has no nested settings".formatted(path));
         };
     }
 
     private Yaml putInto(Mapping mapping, List<Step> steps, Yaml value, String path) {
         int taken = 1;
-        var name = ((Step.Key) steps.getFirst()).name();
-        var joined = name;
+        var joined = ((Step.Key) steps.getFirst()).name();
+        var name = asWritten(mapping, joined, path);
         for (int i = 1; i < steps.size() && steps.get(i) instanceof Step.Key(var next); i++) {
             joined += "." + next;
             if (mapping.get(joined).isPresent()) {
@@ -165,12 +175,22 @@ public final class Overrides {
         return new Mapping(mapping.place(), entries);
     }
 
+    /// The key under which a mapping already has a setting, or else the given key.
+    private String asWritten(Mapping mapping, String key, String path) {
+        var parent = path.isEmpty() ? "" : path + ".";
+        return spellings.apply(parent + key).stream()
+                .map(spelling -> spelling.substring(parent.length()))
+                .filter(spelling -> mapping.get(spelling).isPresent())
+                .findFirst()
+                .orElse(key);
+    }
+
     private Yaml putInto(Sequence list, int index, List<Step> steps, Yaml value, String path) {
         int size = list.items().size();
         if (index >= size) {
             return refuse(
                     list,
-                    "'%s' has %s %s, counted from 0; there is no [%s]"
+                    "'%s' has %s %s, indexed from 0; there is no [%s]"
                             .formatted(path, size, size == 1 ? "entry" : "entries", index));
         }
         var items = new ArrayList<>(list.items());
@@ -232,7 +252,7 @@ public final class Overrides {
     private List<Step> malformed(String path) {
         problems.add(
                 place,
-                "'%s' is no path; write keys with dots, and indices in brackets: faults[0].at"
+                "'%s' is not a valid path; separate keys with dots and put indices in brackets: faults[0].at"
                         .formatted(path));
         return List.of();
     }

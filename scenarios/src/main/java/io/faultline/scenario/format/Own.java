@@ -77,7 +77,7 @@ public final class Own {
             return new Mapping(place, List.of());
         }
         if (!text.endsWith(")")) {
-            throw new IllegalArgumentException("'" + text + "' lacks its ')'");
+            throw new IllegalArgumentException("'" + text + "' has no closing ')'");
         }
         var inside = text.substring(opens + 1, text.length() - 1);
         if (inside.isBlank()) {
@@ -88,7 +88,7 @@ public final class Own {
             int equals = part.indexOf('=');
             if (equals < 0) {
                 throw new IllegalArgumentException(
-                        "'%s' in '%s' is no parameter; write name=value"
+                        "'%s' in '%s' is not a parameter; write name=value"
                                 .formatted(part.strip(), text));
             }
             var value = part.substring(equals + 1).strip();
@@ -196,12 +196,12 @@ public final class Own {
                                 .filter(Files::isDirectory)
                                 .toList();
         if (places.isEmpty()) {
-            return "; nothing of yours is on it: give --class-path";
+            return "; add your classes with --class-path";
         }
         var classes = places.stream().flatMap(place -> classes(place).stream()).sorted().toList();
         var meant = Names.hint(name, classes);
         return (meant.isEmpty()
-                        ? ", which has "
+                        ? ", which contains "
                                 + places.stream()
                                         .map(Path::toString)
                                         .collect(Collectors.joining(", "))
@@ -213,7 +213,7 @@ public final class Own {
         try {
             return Path.of(url.toURI());
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("no path: " + url, e);
+            throw new IllegalStateException("not a valid path: " + url, e);
         }
     }
 

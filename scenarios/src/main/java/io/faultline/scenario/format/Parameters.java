@@ -87,18 +87,18 @@ public final class Parameters {
             if (!isName(entry.name())) {
                 problems.add(
                         place,
-                        "'%s' is no name for a parameter; it may have letters, digits and _"
+                        "a parameter name must consist of letters, digits and _; got '%s'"
                                 .formatted(entry.name()));
                 used.add(entry.name());
             } else if (taken.contains(entry.name())) {
                 problems.add(
                         place,
-                        "a parameter cannot be called '%s'; that is the name of a setting"
+                        "a parameter must not be named '%s', which is the name of a setting"
                                 .formatted(entry.name()));
                 used.add(entry.name());
             }
             if (entry.value() instanceof Scalar value && value.text().contains("$")) {
-                problems.add(value.place(), "a parameter cannot refer to another");
+                problems.add(value.place(), "a parameter must not refer to another parameter");
                 parameters.put(entry.name(), new Entry(entry.key(), refused(value)));
             } else {
                 parameters.put(entry.name(), entry);
@@ -111,7 +111,7 @@ public final class Parameters {
             if (!used.contains(name)) {
                 problems.add(
                         entry.key().place(),
-                        "parameter '%s' is never used; refer to it by $%s, or remove it"
+                        "parameter '%s' is never used; refer to it as $%s, or remove it"
                                 .formatted(name, name));
             }
         });
@@ -199,7 +199,7 @@ public final class Parameters {
         used.add(name);
         problems.add(
                 scalar.place(),
-                "'${%s}' is no reference; braces belong to YAML — did you mean '$%s'?"
+                "'${%s}' is not a reference, because braces are YAML syntax — did you mean '$%s'?"
                         .formatted(name, name));
         return true;
     }

@@ -28,14 +28,14 @@ public final class Percentages {
             throw new IllegalArgumentException(
                     "'"
                             + text
-                            + "' has no %; a chance is written in percent"
+                            + "' has no %; the value must be a percentage"
                             + (isPercentage(percent)
                                     ? " — did you mean '" + Numbers.plain(percent) + "%'?"
                                     : ""));
         }
         if (!isPercentage(number)) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is out of range; a chance lies between 0% and 100%");
+                    "'" + text + "' is out of range; a percentage must be between 0% and 100%");
         }
         return new Probability(number.movePointLeft(2).doubleValue());
     }

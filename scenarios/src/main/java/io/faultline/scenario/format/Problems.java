@@ -53,7 +53,7 @@ public final class Problems {
                     found.get(file).stream().sorted().forEach(sorted::add);
                     if (more.containsKey(file)) {
                         var rest =
-                                "and %s more; put these right first"
+                                "and %s more; fix the errors above first"
                                         .formatted(Quantity.count(more.get(file)));
                         sorted.add(new Problem(file, 0, 0, rest, ""));
                     }

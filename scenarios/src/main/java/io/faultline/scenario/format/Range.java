@@ -79,7 +79,7 @@ final class Range {
             return Optional.empty(); // another setting is the matter
         }
         var rule =
-                refusal.replaceFirst("(?s)(, but|; got) .*", "")
+                refusal.replaceFirst("(?s)(, but |[;,] got ).*", "")
                         .replaceFirst(", -?[0-9]+$", "")
                         .replaceFirst("^" + name + " (must be|lies|must|is) ", "")
                         .replaceFirst("^not be ", "not ");

@@ -26,21 +26,20 @@ final class Rates {
         var number = Numbers.decimal(slash < 0 ? text : text.substring(0, slash));
         if (number == null) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a rate; write how many in which time: 20/s, 100/m");
+                    "'" + text + "' is not a rate; write a count per unit of time: 20/s, 100/m");
         }
         if (slash < 0) {
             throw new IllegalArgumentException(
-                    "'%s' has no unit; a rate says how many in which time — did you mean '%s/s'?"
+                    "'%s' has no unit; a rate must be a count per unit of time — did you mean '%s/s'?"
                             .formatted(text, text));
         }
         var unit = text.substring(slash + 1);
         if (!SECONDS.containsKey(unit)) {
             throw new IllegalArgumentException(
-                    "unknown unit '" + unit + "'; a rate is per ms, s, m or h: 20/s");
+                    "unknown unit '" + unit + "'; a rate must be per ms, s, m or h: 20/s");
         }
         if (number.compareTo(BigDecimal.ZERO) <= 0) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' never happens; a rate is greater than 0");
+            throw new IllegalArgumentException("a rate must be greater than 0; got '" + text + "'");
         }
         var perSecond = unit.equals("ms") ? number.movePointRight(3) : number;
         return new Rate(

@@ -73,7 +73,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
                 && counted.filter(unit.get()::equals).isEmpty()
                 && counted.isPresent()) {
             throw new IllegalArgumentException(
-                    "the column '%s' counts %s, but the scenario says %s; leave one of them out"
+                    "the column '%s' is in %s, but the scenario says %s; remove one of them"
                             .formatted(
                                     names.get(column),
                                     counted.get().symbol(),
@@ -104,7 +104,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
                     try {
                         if (width(cells) > form.columns()) {
                             throw new IllegalArgumentException(
-                                    "this line has %s values, and others have %s; put a value with a"
+                                    "this line has %s values, but others have %s; put a value with a"
                                                     .formatted(width(cells), form.columns())
                                             + " comma in quotes");
                         }
@@ -127,7 +127,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
         for (var total : totals) {
             inputs.remarks()
                     .accept(
-                            "%s: line %s is called '%s', and left out"
+                            "%s: skipped line %s, a summary row labelled '%s'"
                                     .formatted(input.name(), total.line(), total.label()));
         }
         if (!wrong.isEmpty()) {
@@ -135,7 +135,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
                     wrong.getFirst()
                             + (wrong.size() == 1
                                     ? ""
-                                    : " (and the same with %s)"
+                                    : " (and likewise for %s)"
                                             .formatted(
                                                     Quantity.count(
                                                             wrong.size() - 1, "more value"))));
@@ -205,7 +205,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
                     hasValues
                             ? "has rows with different numbers of values; put a value with a comma"
                                     + " in quotes"
-                            : "has no row with a time, such as 12.5ms, below the name of a column");
+                            : "has no row with a time, such as 12.5ms, below the column header");
         }
         return best;
     }

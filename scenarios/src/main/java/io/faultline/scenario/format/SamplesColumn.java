@@ -116,7 +116,7 @@ record SamplesColumn(
 
     private IllegalArgumentException noLatencies(int column) {
         return new IllegalArgumentException(
-                "%s says when something was measured, as in '%s', and not how long it took; choose"
+                "%s contains timestamps, such as '%s', not latencies; choose"
                                 .formatted(
                                         name(column).isEmpty()
                                                 ? "its only column"

@@ -22,7 +22,7 @@ final class Scalars {
                     Double.class, "a number",
                     boolean.class, "true or false",
                     Boolean.class, "true or false",
-                    Literal.class, "a text or a number");
+                    Literal.class, "text or a number");
 
     private final Problems problems;
 
@@ -44,7 +44,7 @@ final class Scalars {
 
     /// What to say of a value that is not what it should be.
     static String mismatch(Yaml node, String label, String wanted) {
-        return "'%s' takes %s, but this is %s".formatted(label, wanted, node.noun());
+        return "'%s' must be %s; got %s".formatted(label, wanted, node.noun());
     }
 
     /// Reads a scalar, or says why it cannot be read.
@@ -118,7 +118,7 @@ final class Scalars {
                             ? "true"
                             : List.of("no", "off", "n", "false").contains(text) ? "false" : "";
             throw new IllegalArgumentException(
-                    "'%s' takes true or false, but was '%s'%s"
+                    "'%s' must be true or false; got '%s'%s"
                             .formatted(
                                     label,
                                     scalar.text(),
@@ -160,7 +160,7 @@ final class Scalars {
             // Too large.
         }
         throw new IllegalArgumentException(
-                "%s is too large for '%s', which lies between %s and %s"
+                "%s is too large for '%s', which must be between %s and %s"
                         .formatted(scalar.text(), label, least, most));
     }
 
@@ -170,12 +170,9 @@ final class Scalars {
                 scalar.type() == Yaml.Type.TEXT
                         && (type == Yaml.Type.INTEGER || type == Yaml.Type.DECIMAL);
         return new IllegalArgumentException(
-                "'%s' takes %s, but was '%s'%s"
+                "'%s' must be %s; got '%s'%s"
                         .formatted(
-                                label,
-                                wanted,
-                                scalar.text(),
-                                quoted ? "; leave out the quotes" : ""));
+                                label, wanted, scalar.text(), quoted ? "; remove the quotes" : ""));
     }
 
     /// `SuspicionPolicy` is a suspicion policy.

@@ -27,10 +27,10 @@ public final class SettingsText {
     private static final List<String> COLUMNS =
             List.of("Setting", "Type", "Default", "Range", "Meaning");
 
-    private static final java.util.regex.Pattern IF_LEFT_OUT =
+    /// A description that ends with its default: `…; default: none` or `… (default: none)`.
+    private static final java.util.regex.Pattern DEFAULT =
             java.util.regex.Pattern.compile(
-                    "(?s)(.*?)(?:[;.] |, (?=if ))(?:(?:[Dd]efault:|[Ii]f left out,) (.*)|([^;]*) if"
-                            + " left out)");
+                    "(?s)(.*)(?:[;.,] [Dd]efault: (.*)| \\(default: (.*)\\))");
 
     /// Where a type is described.
     private record Place(String page, String title, String path) {
@@ -155,9 +155,9 @@ public final class SettingsText {
                             type(part.type(), page),
                             "required",
                             "",
-                            "one " + part.family() + ", by its name"));
+                            "one " + part.family() + ", with its name as the key"));
         }
-        var said = IF_LEFT_OUT.matcher(part.description());
+        var said = DEFAULT.matcher(part.description());
         boolean saysWhatElse = part.byDefault().isEmpty() && said.matches();
         var byDefault =
                 !part.byDefault().isEmpty()
@@ -172,7 +172,11 @@ public final class SettingsText {
                         type(part.type(), page) + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
                         byDefault,
                         Range.of(type, part),
-                        meaning + choices(part.type())));
+                        meaning + formerly(part) + choices(part.type())));
+    }
+
+    private static String formerly(Component part) {
+        return part.formerly().isEmpty() ? "" : " (formerly `" + part.formerly() + "`)";
     }
 
     /// What there is if nothing is said. An optional setting has to tell that itself.
@@ -207,7 +211,7 @@ public final class SettingsText {
         } else if (Scalars.isScalar(raw)) {
             return scalar(raw);
         } else if (raw.isAnnotationPresent(Door.class)) {
-            return "a class of your own";
+            return "custom class";
         } else if (raw.isAnnotationPresent(Bare.class)) {
             return type(Component.of(raw).getFirst().type(), page);
         }
@@ -229,7 +233,8 @@ public final class SettingsText {
     public static Section types() {
         return new Section(
                 "types",
-                "How values are written. A setting may also have a `$name` of `params`.",
+                "The syntax of values. A setting may also refer to an entry of `params` as"
+                        + " `$name`.",
                 List.of("Type", "Example", "Meaning"),
                 Syntaxes.ALL.stream()
                         .map(syntax ->

@@ -39,12 +39,12 @@ final class Sizes {
     private static Bandwidth parseBandwidth(String text) {
         if (!text.endsWith("/s")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a bandwidth; write a size for each second: 100MB/s");
+                    "'" + text + "' is not a bandwidth; write a size per second: 100MB/s");
         }
         var perSecond = parse(text.substring(0, text.length() - 2));
         if (perSecond.count() == 0) {
             throw new IllegalArgumentException(
-                    "'" + text + "' lets nothing through; a bandwidth is greater than 0");
+                    "a bandwidth must be greater than 0; got '" + text + "'");
         }
         return new Bandwidth(perSecond);
     }
@@ -69,7 +69,7 @@ final class Sizes {
             return bytes.setScale(0, RoundingMode.UNNECESSARY).longValueExact();
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a whole number of bytes, or too many", e);
+                    "'" + text + "' is not a whole number of bytes, or is too large", e);
         }
     }
 }

@@ -10,7 +10,7 @@ public record Span(Duration from, Duration to) {
     public Span {
         if (from.isNegative() || to.compareTo(from) <= 0) {
             throw new IllegalArgumentException(
-                    "a span runs from 0 or later to something later still, but was %s..%s"
+                    "a time range must start at 0 or later and end after it starts; got %s..%s"
                             .formatted(from, to));
         }
     }

@@ -10,15 +10,15 @@ import java.util.Optional;
 /// A CSV file that stands for a list, and how it is to be read; its name alone will do.
 @Shorthand("name")
 public record TableFile(
-        @Setting("the name of the file, which is looked for beside this one") String name,
-        @Setting(value = "what times count that have no unit", byDefault = "s") TimeUnit unit,
+        @Setting("the name of the file, relative to this file") String name,
+        @Setting(value = "the unit of times that are written without one", byDefault = "s")
+                TimeUnit unit,
         @Setting(
-                        "the date or the number that is the beginning of the fault; if times are"
-                                + " dates, or count from 1970, the first of them if left out")
+                        "the date or number in the file that corresponds to the start of the fault;"
+                            + " default: the earliest time if times are dates or Unix timestamps,"
+                            + " otherwise 0")
                 Optional<Literal> start,
-        @Setting(
-                        "the nodes that the hosts in the file are; if left out, n0, n1, … in order"
-                                + " of appearance")
+        @Setting("the node for each host in the file; default: n0, n1, … in order of appearance")
                 Map<String, NodeId> hosts,
-        @Setting("the encoding of the file, such as windows-1252; Unicode if left out")
+        @Setting("the encoding of the file, such as windows-1252; default: Unicode")
                 Optional<String> encoding) {}

@@ -148,8 +148,8 @@ record Tables(Inputs inputs, Problems problems) {
                     problems.add(
                             Place.whole(input.name()),
                             csv.get().rows().isEmpty()
-                                    ? "has no row below the names of its columns"
-                                    : "has no row that is not over before 'start'");
+                                    ? "has no rows below the header"
+                                    : "has no row that ends after 'start'");
                     return Optional.empty();
                 }
                 if (mistakes.isEmpty()) {
@@ -165,7 +165,7 @@ record Tables(Inputs inputs, Problems problems) {
                         mistake.message
                                 + (more == 0
                                         ? ""
-                                        : " (and the same with %s)"
+                                        : " (and likewise for %s)"
                                                 .formatted(Quantity.count(more, "more value"))));
             }
             return Optional.empty();
@@ -223,7 +223,8 @@ record Tables(Inputs inputs, Problems problems) {
             var first = Csv.rows(input.name(), input.text(), ',', 1);
             if (first.isEmpty()) {
                 problems.add(
-                        Place.whole(input.name()), "is empty; it has to begin with " + names());
+                        Place.whole(input.name()),
+                        "is empty; it must begin with the header " + names());
                 return;
             }
             var missing =
@@ -234,7 +235,7 @@ record Tables(Inputs inputs, Problems problems) {
                             .collect(Collectors.joining(" and "));
             problems.add(
                     first.getFirst().getFirst().place(),
-                    "no column is called %s; the first line names the columns, which are %s"
+                    "no column is named %s; the first line must name the columns: %s"
                             .formatted(missing, names()));
         }
 
@@ -268,7 +269,7 @@ record Tables(Inputs inputs, Problems problems) {
                         wrong(
                                 "encoding",
                                 cell.place(),
-                                "this is not text in UTF-8; save the file as such, or name its"
+                                "this is not valid UTF-8; save the file as UTF-8, or specify its"
                                         + " encoding, as in file: { name: %s, encoding:"
                                                 .formatted(file.name())
                                         + " windows-1252 }");
@@ -335,7 +336,7 @@ record Tables(Inputs inputs, Problems problems) {
                         wrong(
                                 "twin",
                                 header.get(i).place(),
-                                "there is a column '%s' already".formatted(header.get(at).text()));
+                                "duplicate column '%s'".formatted(header.get(at).text()));
                     }
                 }
             }
@@ -356,7 +357,7 @@ record Tables(Inputs inputs, Problems problems) {
             }
             if (!others.isEmpty()) {
                 remark(
-                        "nothing is read from the %s %s"
+                        "ignored the %s %s"
                                 .formatted(
                                         others.size() == 1 ? "column" : "columns",
                                         Names.listed(others)));
@@ -389,7 +390,7 @@ record Tables(Inputs inputs, Problems problems) {
                                     wrong(
                                             "host",
                                             cell.place(),
-                                            "the host '%s' is no node; add it to 'hosts'"
+                                            "the host '%s' is not mapped to a node; add it to 'hosts'"
                                                     .formatted(cell.text()));
                                     return cell;
                                 }
@@ -427,7 +428,7 @@ record Tables(Inputs inputs, Problems problems) {
                 names.forEach(name -> nodes.put(name, "n" + nodes.size()));
                 var first = nodes.entrySet().iterator().next();
                 remark(
-                        "%s %s laid onto nodes in order of appearance, so '%s' is %s"
+                        "%s %s mapped to nodes in order of appearance, so '%s' is %s"
                                 .formatted(
                                         Quantity.count(names.size(), "host"),
                                         names.size() == 1 ? "is" : "are",
@@ -503,12 +504,12 @@ record Tables(Inputs inputs, Problems problems) {
                             && said.isPresent()
                             && said.get() != file.unit()) {
                         throw new IllegalArgumentException(
-                                "the column '%s' counts %s, but the scenario says %s; leave one of them"
+                                "the column '%s' is in %s, but the scenario says %s; remove one of them"
                                                 .formatted(
                                                         header.get(at).text(),
                                                         said.get().symbol(),
                                                         file.unit().symbol())
-                                        + " out");
+                                        + "");
                     }
                 }
             }
@@ -578,10 +579,10 @@ record Tables(Inputs inputs, Problems problems) {
                     }
                 }
                 if (over > 0) {
-                    remark(Quantity.count(over, "row") + " left out, being over before 'start'");
+                    remark("skipped " + Quantity.count(over, "row") + " that ended before 'start'");
                 }
                 if (empty > 0) {
-                    remark(Quantity.count(empty, "row") + " left out, being of no length");
+                    remark("skipped " + Quantity.count(empty, "row") + " of zero length");
                 }
                 return mistakes.isEmpty() ? values : List.of();
             }
@@ -623,7 +624,7 @@ record Tables(Inputs inputs, Problems problems) {
                     var both = Stream.concat(all.stream(), Stream.of(given)).toList();
                     if (Times.countFrom1970(both) != isDated) {
                         throw new IllegalArgumentException(
-                                "start is %s, but the times in the file are written otherwise"
+                                "start must have the same format as the times in the file; got %s"
                                         .formatted(file.start().get()));
                     }
                     return isDated ? Times.epoch(given.nanos()) : given.nanos();
@@ -636,9 +637,9 @@ record Tables(Inputs inputs, Problems problems) {
                                 .filter(_ -> isDated);
                 first.ifPresent(nanos ->
                         remark(
-                                "the fault begins with the first outage, at %s; 'start' may say"
+                                "the fault begins with the first outage, at %s; set 'start' to change this"
                                                 .formatted(Times.date(nanos))
-                                        + " otherwise"));
+                                        + ""));
                 return first.orElse(BigDecimal.ZERO);
             }
 

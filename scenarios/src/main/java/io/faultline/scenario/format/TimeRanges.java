@@ -7,7 +7,7 @@ final class TimeRanges {
     static final Syntax<Span> SYNTAX =
             new Syntax<>(
                     Span.class,
-                    "a span of time",
+                    "a time range",
                     Durations.PATTERN + "\\.\\." + Durations.PATTERN,
                     "10s..18s",
                     TimeRanges::parse,
@@ -17,16 +17,15 @@ final class TimeRanges {
         int dots = text.indexOf("..");
         if (dots < 0) {
             throw new IllegalArgumentException(
-                    "'%s' is not a span of time; write when it begins and ends: 10s..18s"
-                            .formatted(text));
+                    "'%s' is not a time range; write its start and end: 10s..18s".formatted(text));
         }
         var from = Durations.parse(text.substring(0, dots));
         var to = Durations.parse(text.substring(dots + 2));
         if (to.compareTo(from) <= 0) {
             throw new IllegalArgumentException(
                     to.equals(from)
-                            ? "'" + text + "' is empty; a span ends after it begins"
-                            : "'%s' runs backwards; a span ends after it begins — did you mean '%s..%s'?"
+                            ? "'" + text + "' is empty; a time range must end after it starts"
+                            : "'%s' runs backwards; a time range must end after it starts — did you mean '%s..%s'?"
                                     .formatted(text, Durations.print(to), Durations.print(from)));
         }
         return new Span(from, to);

@@ -21,10 +21,11 @@ import java.util.stream.Collectors;
 record Times(Decimals decimals, TimeUnit unit) {
 
     private static final String FORMS =
-            "a time is a number of seconds, or has a unit, as in 90s and 1m30s, or is a date such"
-                    + " as 2005-06-21 10:54";
+            "a time must be a number of seconds, a duration such as 90s or 1m30s, or a date such as"
+                    + " 2005-06-21 10:54";
 
-    private static final String LENGTHS = "it is a number, or has a unit, as in 12.5ms and 1m30s";
+    private static final String LENGTHS =
+            "it must be a number or a duration such as 12.5ms or 1m30s";
 
     private static final Pattern DATE =
             Pattern.compile(
@@ -114,9 +115,8 @@ record Times(Decimals decimals, TimeUnit unit) {
                 texts.stream().allMatch(SERIAL_DATE.asMatchPredicate())
                         && texts.stream().anyMatch(text -> text.matches("\\d+[.,]\\d{4,}"));
         return Optional.of(
-                        "'%s' may be a date as spreadsheets count it, in days, or a number of"
-                                + " seconds; save the column as dates such as 2005-06-21 10:54, or"
-                                + " write 12.5s")
+                        "'%s' may be a spreadsheet date (in days) or a number of seconds; save the"
+                                + " column as dates such as 2005-06-21 10:54, or write 12.5s")
                 .filter(_ -> areSerial);
     }
 
@@ -141,7 +141,7 @@ record Times(Decimals decimals, TimeUnit unit) {
     private BigDecimal withUnit(String text, String forms) {
         var parts = WITH_UNIT.matcher(text);
         if (!parts.matches() || parts.group(2).contains(" ")) {
-            throw new IllegalArgumentException("cannot read the time '" + text + "'; " + forms);
+            throw new IllegalArgumentException("cannot parse the time '" + text + "'; " + forms);
         }
         boolean isFraction = parts.group(1).matches("[-+]?\\d+,\\d+") && decimals.mark() != '.';
         var number = isFraction ? parts.group(1).replace(',', '.') : parts.group(1);
@@ -150,8 +150,7 @@ record Times(Decimals decimals, TimeUnit unit) {
 
     private static BigDecimal positive(String text, BigDecimal number) {
         if (number.signum() < 0) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is negative, and a time is at least 0");
+            throw new IllegalArgumentException("a time must not be negative; got '" + text + "'");
         }
         return number;
     }
@@ -177,7 +176,7 @@ record Times(Decimals decimals, TimeUnit unit) {
             return new Moment(
                     zone == null ? From.DATE : From.DATE_AND_ZONE, seconds.movePointRight(9));
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException("there is no time '" + text + "'; " + FORMS, e);
+            throw new IllegalArgumentException("'" + text + "' is not a valid time; " + FORMS, e);
         }
     }
 
@@ -193,12 +192,12 @@ record Times(Decimals decimals, TimeUnit unit) {
         var kinds = moments.stream().map(Moment::from).collect(Collectors.toSet());
         if (kinds.containsAll(Set.of(From.DATE, From.DATE_AND_ZONE))) {
             throw new IllegalArgumentException(
-                    "some dates have a time zone and others have none; write all alike");
+                    "some dates have a time zone and others do not; use one format for all");
         }
         boolean hasDates = kinds.contains(From.DATE) || kinds.contains(From.DATE_AND_ZONE);
         if (hasDates && kinds.size() > 1) {
             throw new IllegalArgumentException(
-                    "some times are dates and others are not; write all alike");
+                    "some times are dates and others are not; use one format for all");
         }
         return hasDates
                 || kinds.equals(Set.of(From.START_OR_EPOCH))

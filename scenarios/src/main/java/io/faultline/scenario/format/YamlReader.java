@@ -40,7 +40,7 @@ public final class YamlReader {
     private static final int MOST_VALUES = 2_000_000;
     private static final int MOST_CHARACTERS = 32_000_000;
     private static final int DEEPEST = 100;
-    private static final String TOO_LARGE = "too large; a file has at most 2 million values";
+    private static final String TOO_LARGE = "too large; a file must have at most 2 million values";
 
     private static final CoreScalarResolver RESOLVER = new CoreScalarResolver(false);
 
@@ -72,7 +72,7 @@ public final class YamlReader {
         var problems = new Problems();
         return read("", text, problems)
                 .filter(_ -> problems.isEmpty())
-                .orElseThrow(() -> new IllegalStateException("no default: " + text));
+                .orElseThrow(() -> new IllegalStateException("invalid default: " + text));
     }
 
     /// What YAML takes an unquoted scalar for.
@@ -82,7 +82,8 @@ public final class YamlReader {
 
     private Optional<Yaml> read(String text) {
         if (text.length() > MOST_CHARACTERS) {
-            problems.add(Place.whole(file), "too long; a file has at most 32 million characters");
+            problems.add(
+                    Place.whole(file), "too long; a file must have at most 32 million characters");
             return Optional.empty();
         }
         if (hasTooManyValues(text)) {
@@ -101,7 +102,9 @@ public final class YamlReader {
             var first = convert(documents.next(), 0);
             if (documents.hasNext()) {
                 var second = documents.next();
-                problems.add(place(second), "a second document begins here; a file holds one");
+                problems.add(
+                        place(second),
+                        "a second YAML document begins here; a file must contain only one");
             }
             return Optional.of(first);
         } catch (Refused refused) {
@@ -118,10 +121,10 @@ public final class YamlReader {
             problems.add(
                     Place.whole(file),
                     e.getMessage().contains("aliases")
-                            ? "too many aliases; lists and mappings may be used again at most "
+                            ? "too many aliases; lists and mappings may be reused at most "
                                     + MOST_ALIASES
                                     + " times"
-                            : "not YAML: " + e.getMessage().strip());
+                            : "not valid YAML: " + e.getMessage().strip());
         } catch (StackOverflowError e) {
             problems.add(Place.whole(file), "nested too deeply");
         }
@@ -148,26 +151,26 @@ public final class YamlReader {
 
     private Yaml convert(Node node, int depth) {
         if (depth > DEEPEST) {
-            throw new Refused(place(node), "nested too deeply; " + DEEPEST + " levels are enough");
+            throw new Refused(
+                    place(node), "nested too deeply; the limit is " + DEEPEST + " levels");
         }
         boolean isAlias = node.getAnchor().isPresent() && !anchored.add(node);
         aliases += isAlias ? 1 : 0;
         if (aliases > 0 && ++repeated > MOST_REPEATED) {
             throw new Refused(
-                    Place.whole(file),
-                    "too large; with all aliases in place it has over 100 000 values");
+                    Place.whole(file), "too large; over 100 000 values with aliases expanded");
         } else if (++values > MOST_VALUES) {
             throw new Refused(Place.whole(file), TOO_LARGE);
         }
         if (!open.add(node)) {
-            throw new Refused(place(node), "this contains itself, by way of an alias");
+            throw new Refused(place(node), "this value contains itself through an alias");
         }
         try {
             return switch (node) {
                 case ScalarNode scalar -> scalar(scalar);
                 case SequenceNode sequence -> sequence(sequence, depth);
                 case MappingNode mapping -> mapping(mapping, depth);
-                default -> throw new Refused(place(node), "nothing that a file can hold");
+                default -> throw new Refused(place(node), "unsupported YAML node");
             };
         } finally {
             open.remove(node);
@@ -217,8 +220,7 @@ public final class YamlReader {
             if (before != null) {
                 problems.add(
                         key.place(),
-                        "duplicate key '%s'; it was given at %s before"
-                                .formatted(key.text(), before));
+                        "duplicate key '%s'; first defined at %s".formatted(key.text(), before));
                 continue;
             }
             entries.add(new Entry(key, convert(tuple.getValueNode(), depth + 1)));
@@ -227,7 +229,7 @@ public final class YamlReader {
     }
 
     private void refuseTag(Node node) {
-        problems.add(place(node), "unknown tag " + node.getTag() + "; files need no tags");
+        problems.add(place(node), "unknown tag " + node.getTag() + "; YAML tags are not needed");
     }
 
     private static Optional<Yaml.Type> typeOf(Tag tag) {
@@ -248,16 +250,16 @@ public final class YamlReader {
     private String said(MarkedYamlEngineException e) {
         var problem = String.valueOf(e.getProblem()).strip();
         if (problem.contains("\\t") || problem.contains("TAB") || problem.contains("\t")) {
-            return "a tab in front of a value; YAML is indented by spaces only";
+            return "a tab precedes this value; YAML must be indented with spaces";
         }
         var opened = e.getContextMark();
         if (opened.isPresent()
                 && (problem.startsWith("expected ',' or") || problem.contains("end of stream"))) {
-            return "not YAML: what begins at %s is not closed, or a comma is missing"
+            return "not valid YAML: the bracket at %s is not closed, or a comma is missing"
                     .formatted(place(opened.get()));
         }
         var context = e.getContext() == null ? "" : " " + e.getContext().strip();
-        return "not YAML: " + problem.replace('\n', ' ') + context.replace('\n', ' ');
+        return "not valid YAML: " + problem.replace('\n', ' ') + context.replace('\n', ' ');
     }
 
     /// YAML has no place for control characters; left to itself, the library says so without a
@@ -269,7 +271,7 @@ public final class YamlReader {
                 if (!StreamReader.isPrintable(points[at])) {
                     problems.add(
                             new Place(file, line + 1, at + 1, "", ""),
-                            "U+%04X is not a character of YAML".formatted(points[at]));
+                            "U+%04X is not allowed in YAML".formatted(points[at]));
                     return false;
                 }
             }

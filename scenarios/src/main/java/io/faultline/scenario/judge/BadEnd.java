@@ -81,7 +81,7 @@ public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
                                 finding.label() + " is expected or forbidden",
                                 Concern.LIVENESS,
                                 Answer.INCONCLUSIVE,
-                                "neither, and %s; say so under never, sometimes or tolerates, or say what is to come eventually"
+                                "no expectation covers this finding: %s; list it under never, sometimes or tolerates, or add a goal under eventually"
                                         .formatted(finding.inShort())))
                 .toList();
     }

@@ -101,7 +101,7 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
 
     /// What happened, without a full stop.
     public String sentence() {
-        return "%s ended by itself at %s with exit code %s%s"
+        return "%s exited at %s with exit code %s%s"
                 .formatted(
                         program(),
                         exit.time(),
@@ -117,7 +117,7 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
                         other.name(),
                         other.concern(),
                         Answer.INCONCLUSIVE,
-                        "not tested, since " + program() + " ended early: " + other.remark())
+                        "not tested because " + program() + " exited early: " + other.remark())
                 : other;
     }
 

@@ -59,8 +59,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
     }
 
     private static String changedNothing(Trace.Entry entry) {
-        return "fired at %s, but found no target, or none that it could change"
-                .formatted(entry.time());
+        return "fired at %s, but found no target that it could affect".formatted(entry.time());
     }
 
     private String neverFired(PlannedFault planned) {
@@ -86,7 +85,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
             return trigger + " was never observed";
         }
         return times.stream().anyMatch(time -> !time.isBefore(from) && time.isBefore(to))
-                ? "its delay and jitter put it after " + window
+                ? "its delay and jitter moved it past " + window
                 : "%s was observed only outside %s (first at %s, last at %s)"
                         .formatted(trigger, window, times.getFirst(), times.getLast());
     }

@@ -47,7 +47,7 @@ public record Unnoticed(PartitionId partition, SimTime since) {
                 partition
                         + " was down for the last "
                         + Quantity.time(end.since(since).toNanos())
-                        + ", and the run ended before anything was noticed; make it longer than"
-                        + " the time-outs");
+                        + ", and the run ended before the failure was detected; make the run longer"
+                        + " than the timeouts");
     }
 }

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 /// An alert for slow recovery means that something is wrong, so it is not raised while a recovery
 /// keeps to all of its time-outs.
 @Definition(
-        "the limit of the alert for slow recovery is no shorter than the time-outs of the first"
-                + " attempt together")
+        "the limit of the slow-recovery alert is at least the sum of the first attempt's timeouts")
 public record AlertWithinTimeouts() implements Rule {
 
     private static final String LIMIT = "protocol.monitor.limits.recovery";
@@ -28,8 +27,8 @@ public record AlertWithinTimeouts() implements Rule {
                 .filter(limit -> limit.compareTo(allowed) < 0)
                 .flatMap(limit ->
                         broken(
-                                "the alert for slow recovery may be raised while the first attempt"
-                                        + " keeps to all of its time-outs",
+                                "the slow-recovery alert may fire although the first attempt meets"
+                                        + " all its timeouts",
                                 "limits: recovery %s < lockTimeout %s + pauseTimeout %s + timeout %s = %s"
                                         .formatted(
                                                 Spans.about(limit),

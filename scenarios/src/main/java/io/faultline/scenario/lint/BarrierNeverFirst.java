@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /// they cannot: after each strike the next check of heartbeats either finds a sign of life, which
 /// takes the strike back, or has found silence before.
 @Definition(
-        "where `strikes` or `confirm` are set, missed rounds can raise a suspicion. Beside"
-                + " heartbeats they cannot, since each heartbeat takes the strikes back")
+        "if `strikes` or `confirm` is set, missed rounds can raise a suspicion. With heartbeats"
+                + " they cannot, because each heartbeat resets the strikes")
 public record BarrierNeverFirst() implements Rule {
 
     private static final String AT = "protocol.suspicion.";
@@ -53,9 +53,9 @@ public record BarrierNeverFirst() implements Rule {
         }
         var suspicion = written.scenario().protocol().suspicion();
         return broken(
-                "missed rounds never make a partition suspected: either it is silent, which is"
-                        + " noticed before, or its heartbeats take each strike back",
-                "strikes %s · barrier %s = %s; heartbeats take %s, and are looked at every %s"
+                "missed rounds never make a shard suspected: either its silence is detected first,"
+                        + " or its heartbeats reset the strikes",
+                "strikes %s · barrier %s = %s; missing heartbeats are suspected after %s and checked every %s"
                         .formatted(
                                 suspicion.strikes(),
                                 Spans.about(barrier.timeout()),

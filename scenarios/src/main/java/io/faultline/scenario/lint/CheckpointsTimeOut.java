@@ -38,7 +38,7 @@ public record CheckpointsTimeOut() implements Rule {
         return broken(
                 "no checkpoint ever completes"
                         + (checkpoints.tolerated().isPresent() && !checkpoints.timeoutWaits()
-                                ? ", and the job restarts from scratch again and again"
+                                ? ", and the job keeps restarting from scratch"
                                 : ", so there is nothing to restore after a crash"),
                 "duration %s%s > %s %s"
                         .formatted(

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /// measures silence by it. A step that is expected is shorter than the silence that makes a
 /// suspicion.
 @Definition(
-        "a step of the coordinator's clock plus one heartbeat is no longer than suspicious silence")
+        "a step of the coordinator's clock plus one heartbeat interval does not exceed the"
+                + " suspicion timeout")
 public record ClockStepTakenForSilence() implements Rule {
 
     @Override
@@ -53,7 +54,7 @@ public record ClockStepTakenForSilence() implements Rule {
                                         : Duration.ZERO)
                         .reduce(step, Spans::max);
         return broken(
-                "when the coordinator's clock is set, live partitions are %s"
+                "when the coordinator's clock steps, live shards are %s"
                         .formatted(fails ? "declared failed" : "suspected"),
                 "a step of %s + %s %s > %s %s"
                         .formatted(

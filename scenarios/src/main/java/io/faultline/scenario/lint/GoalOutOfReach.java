@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// What is asked for is possible with these time-outs: a goal for detection or recovery is no
 /// shorter than the least that they take, nor is the limit of an alert.
 @Definition(
-        "thresholds, goals and limits of alerts allow the least time that detection and recovery"
+        "thresholds, goals and alert limits allow for the minimum time that detection and recovery"
                 + " take")
 public record GoalOutOfReach() implements Rule {
 
@@ -71,7 +71,7 @@ public record GoalOutOfReach() implements Rule {
         return isReachable
                 ? Stream.empty()
                 : broken(
-                        "%s is always missed".formatted(threshold),
+                        "%s always fails".formatted(threshold),
                         "%s, but %s".formatted(condition.threshold(), floor.words()),
                         Stream.concat(
                                         Stream.of(relaxed(written, metric, index, floor.most())),
@@ -116,7 +116,7 @@ public record GoalOutOfReach() implements Rule {
         var delay = Margins.detection(written.scenario()).minus(detector.failure());
         return new Floor(
                 least,
-                "a crash takes at least %s %s - %s %s = %s"
+                "detecting a crash takes at least %s %s - %s %s = %s"
                         .formatted(
                                 detector.name(written, key),
                                 Spans.about(limit),
@@ -203,9 +203,9 @@ public record GoalOutOfReach() implements Rule {
     private Stream<Contradiction> alert(
             Written written, String key, Duration limit, Duration least, Setting cause) {
         return broken(
-                "every failure raises the alert for slow %s, however fast it is %s"
-                        .formatted(key, key.equals("detection") ? "found" : "mended"),
-                "limits: %s %s < %s, the least that it takes"
+                "every failure raises the slow-%s alert, however fast it is %s"
+                        .formatted(key, key.equals("detection") ? "detected" : "recovered"),
+                "limits: %s %s < %s, the minimum possible"
                         .formatted(key, Spans.about(limit), Spans.about(least)),
                 Remedy.atLeast(
                         "protocol.monitor.limits." + key,
@@ -246,8 +246,8 @@ public record GoalOutOfReach() implements Rule {
                 .stream()
                 .flatMap(last ->
                         broken(
-                                "the last crash is not mended in time",
-                                "a crash at %s + %s to find and recover it > chaos %s + within %s"
+                                "the system does not recover from the last crash in time",
+                                "a crash at %s + %s for detection and recovery > chaos %s + within %s"
                                         .formatted(
                                                 Spans.about(last),
                                                 Spans.about(takes),

@@ -86,7 +86,7 @@ record Heartbeats(HeartbeatDetector detector, String at) {
                 : Setting.of(
                         written,
                         at,
-                        "%s, which bears %s"
+                        "%s, which tolerates %s"
                                 .formatted(
                                         Kind.name(detector),
                                         Spans.about(

@@ -26,8 +26,8 @@ public record HopelessAttempts() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "no attempt to recover a partition ever succeeds, however often it is repeated",
-                "timeout %s < %s, the shortest that all phases can take"
+                "every attempt to recover a shard times out, regardless of retries",
+                "timeout %s < %s, the minimum duration of all phases"
                         .formatted(Spans.about(recovery.timeout()), Spans.about(shortest)),
                 Remedy.atLeast(
                         "protocol.recovery.timeout",

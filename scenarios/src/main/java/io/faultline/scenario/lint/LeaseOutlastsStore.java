@@ -8,7 +8,7 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.util.stream.Stream;
 
 /// The holder of a lease takes it to be over no later than the store that gives it to another.
-@Definition("the holder of a lease takes it to be over no later than the store")
+@Definition("a lease expires for its holder no later than it does in the store")
 public record LeaseOutlastsStore() implements Rule {
 
     @Override
@@ -20,7 +20,7 @@ public record LeaseOutlastsStore() implements Rule {
         var valid = lease.valid().get();
         var margin = lease.lasts().minus(lease.renew()).dividedBy(4); // for clock drift
         return broken(
-                "a leader that is cut off goes on to lead for up to %s beside its successor"
+                "an isolated leader keeps leading for up to %s alongside its successor"
                         .formatted(Spans.about(valid.minus(lease.lasts()))),
                 "valid %s > %s %s"
                         .formatted(

@@ -17,9 +17,7 @@ import java.util.stream.Stream;
 
 /// The members that are planned to crash together leave a majority behind. Without one none of them
 /// can lead, and only a leader could have the others recovered.
-@Definition(
-        "the members that are planned to crash leave a majority behind, where one is needed to"
-                + " lead")
+@Definition("if leadership requires a majority, a majority of members survives the planned crashes")
 public record MajorityLostForGood() implements Rule {
 
     private static final Duration ALWAYS = Duration.ofNanos(Long.MAX_VALUE);
@@ -37,8 +35,9 @@ public record MajorityLostForGood() implements Rule {
 
     private Stream<Contradiction> broken(Written written, Loss loss, int members, int needed) {
         return broken(
-                "no member leads any more, then or later, unless an operator starts others",
-                "%s members - %s that crash = %s < %s, which are a majority"
+                "the cluster is permanently without a leader unless an operator starts more"
+                        + " members",
+                "%s members - %s that crash = %s < %s needed for a majority"
                         .formatted(members, loss.count(), members - loss.count(), needed),
                 Losses.grown(written.scenario().topology(), 2 * loss.count() + 1),
                 Setting.of(written, loss.path(), loss.count() + " members"),

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /// A node that leaves its machine is gone before that fails.
-@Definition("a node leaves its machine in less time than it knows of the failure before")
+@Definition("moving a node off its machine takes less than the lead time of a failure prediction")
 public record MoveComesTooLate() implements Rule {
 
     @Override
@@ -29,7 +29,7 @@ public record MoveComesTooLate() implements Rule {
                     var longest = Spans.about(Duration.ofNanos((long) lead));
                     var shortest = Spans.about(Duration.ofNanos((long) takes));
                     return broken(
-                            "every foreseen failure strikes a node that is still on its way",
+                            "every predicted failure occurs before the node has finished moving",
                             "takes %s >= lead %s".formatted(shortest, longest),
                             Remedy.atMost(
                                     "protocol.prediction.takes",

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 /// A member waits for its leader for longer than it is between two heartbeats of a healthy one, as
 /// the network delivers them.
 @Definition(
-        "members wait for their leader for longer than it is between two heartbeats of a healthy"
-                + " one")
+        "the election timeout is longer than the gap between two heartbeats of a healthy leader")
 public record NeedlessElections() implements Rule {
 
     /// With three to be expected, a run without any is one in twenty.
@@ -64,9 +63,9 @@ public record NeedlessElections() implements Rule {
         }
         var at = "protocol.leadership.";
         return broken(
-                "members stand for election though their leader is well, about %s in this run"
+                "members start an election although the leader is healthy, about %s in this run"
                         .formatted(Quantity.count(Math.round(needless), "time")),
-                "the shortest %s %s < %s, the longest time between two heartbeats that arrive"
+                "the shortest %s %s < %s, the longest gap between received heartbeats"
                         .formatted(
                                 Setting.name(written, at + "timeout"),
                                 Spans.about(Spans.least(election.timeout())),

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 /// Silence is suspicious only if it is longer than a healthy partition may be silent: the time
 /// between two heartbeats, and what the network adds to it by delaying or losing some.
 @Definition(
-        "silence is suspicious only if it is longer than the time between two heartbeats of a"
-                + " healthy partition")
+        "the suspicion timeout is longer than the gap between two heartbeats of a healthy shard")
 public record NeedlessSuspicions() implements Rule {
 
     /// With three to be expected, a run without any is one in twenty.
@@ -56,11 +55,11 @@ public record NeedlessSuspicions() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "healthy partitions are suspected, %s %s in this run"
+                "healthy shards are suspected, %s %s in this run"
                         .formatted(
                                 detector.watch() instanceof Coordinator ? "about" : "at least",
                                 Quantity.count(Math.round(needless), "time")),
-                "%s %s < %s, the longest time between two heartbeats that arrive"
+                "%s %s < %s, the longest gap between received heartbeats"
                         .formatted(
                                 detector.name(written, "suspect"),
                                 Spans.about(detector.suspect()),

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 ///
 /// Time-outs that are no further apart than two checks are meant to be one.
 @Definition(
-        "between suspicion and failure a heartbeat is due that can end the suspicion. Time-outs"
-                + " that are at most two checks apart are meant to be one")
+        "a heartbeat that can clear a suspicion is due before the shard is declared failed."
+                + " Timeouts that are at most two checks apart are treated as one")
 public record NoSecondChance() implements Rule {
 
     @Override
@@ -23,7 +23,7 @@ public record NoSecondChance() implements Rule {
                 .flatMap(detector -> {
                     var between = detector.failure().minus(detector.suspect());
                     return broken(
-                            "a partition that is suspected since heartbeats were lost is always"
+                            "a shard that is suspected because of lost heartbeats is always"
                                     + " declared failed: no heartbeat is due in between",
                             "failure %s - suspect %s = %s < heartbeat %s"
                                     .formatted(

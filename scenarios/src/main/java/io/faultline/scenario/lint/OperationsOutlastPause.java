@@ -8,7 +8,7 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.util.stream.Stream;
 
 /// Before entities move, operations in flight are waited for, and for longer than one takes.
-@Definition("operations in flight are waited for (`pauseTimeout`) for longer than one takes")
+@Definition("the wait for in-flight operations (`pauseTimeout`) is longer than an operation takes")
 public record OperationsOutlastPause() implements Rule {
 
     @Override
@@ -20,8 +20,8 @@ public record OperationsOutlastPause() implements Rule {
                         broken(
                                 recovery.onPauseTimeout() == OnPauseTimeout.PROCEED
                                         ? "recoveries move entities while clients change them"
-                                        : "recoveries are given up while operations are in flight",
-                                "pauseTimeout %s < %s, the mean of service"
+                                        : "recoveries are aborted while operations are in flight",
+                                "pauseTimeout %s < %s, the mean service time"
                                         .formatted(
                                                 Spans.about(recovery.pauseTimeout()),
                                                 Spans.about(Spans.mean(asked.service()))),

@@ -36,9 +36,9 @@ import java.util.stream.Stream;
 /// A pause of a node with partitions may be there to be found. One of the coordinator is not: it is
 /// itself that measures silence. Nor are those that memory pressure brings again and again.
 @Definition(
-        "a garbage collection plus one heartbeat is no longer than the silence that makes a"
-            + " failure, or costs a leader its office. Pauses of nodes with partitions count only"
-            + " under `memory-pressure`; others may be there to be found")
+        "a GC pause plus one heartbeat interval does not exceed the failure timeout or the timeout"
+                + " that deposes a leader. Pauses of nodes with shards count only under"
+                + " `memory-pressure`, because other pauses may be meant to be detected")
 public record PauseTakenForDeath() implements Rule {
 
     private static final String LEADERSHIP = "protocol.leadership.";
@@ -130,13 +130,12 @@ public record PauseTakenForDeath() implements Rule {
     private static Optional<Patience> ofCoordinator(Written written) {
         var protocol = written.scenario().protocol();
         return protocol.leadership() instanceof Fixed
-                ? detector(
-                        written, "when the coordinator resumes, it declares live partitions failed")
+                ? detector(written, "when the coordinator resumes, it declares live shards failed")
                 : Optional.empty();
     }
 
     private static Stream<Patience> ofMembers(Written written) {
-        return detector(written, "nodes that only collect garbage are declared failed").stream();
+        return detector(written, "nodes are declared failed during a GC pause").stream();
     }
 
     private static Optional<Patience> detector(Written written, String consequence) {
@@ -204,7 +203,7 @@ public record PauseTakenForDeath() implements Rule {
                         span,
                         Setting.name(written, LEADERSHIP + heartbeatKey),
                         heartbeat,
-                        "a leader that only collects garbage loses its office",
+                        "the leader is deposed during a GC pause",
                         remedy.andThen(List::of)));
     }
 

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /// The partitions that are planned to fail together leave a quorum behind. Without one nothing is
 /// recovered, and only a recovery could bring the quorum back.
 @Definition(
-        "the partitions that are planned to fail together leave a quorum behind; without one,"
-                + " nothing is recovered")
+        "a quorum of shards survives the planned simultaneous failures; without a quorum, nothing"
+                + " is recovered")
 public record QuorumLostForGood() implements Rule {
 
     @Override
@@ -53,8 +53,8 @@ public record QuorumLostForGood() implements Rule {
     private Stream<Contradiction> broken(Written written, Loss loss, int total, int needed) {
         var topology = written.scenario().topology();
         return broken(
-                "no partition that fails is recovered, then or later, unless an operator does it",
-                "%s partitions - %s that fail together = %s < %s, which are a quorum"
+                "failed shards are never recovered unless an operator intervenes",
+                "%s shards - %s that fail together = %s < %s needed for a quorum"
                         .formatted(total, loss.count(), total - loss.count(), needed),
                 Losses.grown(
                         topology,
@@ -63,7 +63,7 @@ public record QuorumLostForGood() implements Rule {
                                 Math.max(1, partitionsOnNode(topology)))),
                 Setting.of(written, "topology.partitions"),
                 Setting.of(written, "protocol.quorum"),
-                Setting.of(written, loss.path(), loss.count() + " partitions"));
+                Setting.of(written, loss.path(), loss.count() + " shards"));
     }
 
     private static int enough(Scenario scenario, int lost) {

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /// A recovery makes work for healthy nodes, and their heartbeats wait behind it. If that takes
 /// longer than a failure takes to be certain, the recovery of one partition fails others.
 @Definition(
-        "the work that a recovery makes for a node takes less time than a failure needs to be"
-            + " certain: entities that it takes in, and what clients ask for again after the pause")
+        "the work that a recovery causes on a node (ingesting entities, and serving client retries"
+                + " after the pause) takes less than the failure timeout")
 public record RecoveryDelaysHeartbeats() implements Rule {
 
     @Override
@@ -52,9 +52,9 @@ public record RecoveryDelaysHeartbeats() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "when a partition is recovered, those that take its entities in send no heartbeats"
-                        + " for so long that they are declared failed as well",
-                "ingest %s · %s entities for each of %s heirs = %s > %s %s"
+                "during a recovery, the shards that ingest the entities miss so many heartbeats"
+                        + " that they are declared failed too",
+                "ingest %s · %s entities for each of %s receiving shards = %s > %s %s"
                         .formatted(
                                 Spans.about(transfer.ingest()),
                                 share,
@@ -68,7 +68,7 @@ public record RecoveryDelaysHeartbeats() implements Rule {
                                 .plus(Margins.gap(written.scenario(), detector.heartbeat()))),
                 detector.setting(written, "failure"),
                 Setting.of(written, "protocol.recovery.transfer.ingest"),
-                Setting.of(written, "protocol.recovery.spread", heirs + " heirs"),
+                Setting.of(written, "protocol.recovery.spread", heirs + " receiving shards"),
                 Setting.of(written, "topology.entities"));
     }
 
@@ -113,8 +113,8 @@ public record RecoveryDelaysHeartbeats() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "after a recovery clients ask again for all that was refused meanwhile, and"
-                        + " heartbeats wait behind it until healthy partitions are declared failed",
+                "after a recovery, clients retry all rejected requests, and heartbeats queue behind"
+                        + " them until healthy shards are declared failed",
                 "a pause of %s · rate %s · service %s + heartbeat %s = %s > %s %s"
                         .formatted(
                                 Spans.about(pause),

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /// A leader that hears from no majority resigns before the others elect another one. Both wait from
 /// about its last heartbeat on.
-@Definition("a leader that hears from no majority resigns before the others have elected another")
+@Definition(
+        "a leader that cannot reach a majority resigns before the other members elect a new one")
 public record ResignsTooLate() implements Rule {
 
     /// Of two members, the one that is left is no majority.
@@ -34,7 +35,7 @@ public record ResignsTooLate() implements Rule {
                 .filter(resign -> resign.compareTo(latest) > 0)
                 .flatMap(resign ->
                         broken(
-                                "a leader that is cut off goes on to lead for up to %s beside its successor"
+                                "an isolated leader keeps leading for up to %s alongside its successor"
                                         .formatted(Spans.about(resign.minus(earliest(election)))),
                                 "resign %s > %s %s, after which the others elect another leader"
                                         .formatted(Spans.about(resign), key, Spans.about(latest)),

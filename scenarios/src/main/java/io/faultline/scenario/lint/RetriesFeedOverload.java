@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 ///
 /// Bronson et al., *Metastable failures in distributed systems*, HotOS 2021.
 @Definition(
-        "while clients have no answer and ask again, there is less work than workers can do; or the"
-                + " queue is shorter than their patience, or a circuit breaker stops them")
+        "the load with client retries stays below the workers' capacity, or the queue drains within"
+                + " the client timeout, or a circuit breaker stops the retries")
 public record RetriesFeedOverload() implements Rule {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -79,9 +79,9 @@ public record RetriesFeedOverload() implements Rule {
         clients.users().ifPresent(_ -> settings.add(2, "workload.clients.users"));
         clients.backoff().ifPresent(_ -> settings.add(2, "workload.clients.backoff"));
         return broken(
-                "once a backlog takes longer than %s, clients repeat what is in it, and it never ends"
+                "once a backlog exceeds %s, clients retry the queued requests and it never drains"
                         .formatted(Spans.about(storm.get().after())),
-                "%s = %s %% of what workers can do"
+                "%s = %s %% of the workers' capacity"
                         .formatted(storm.get().words(), Math.round(100 * storm.get().load())),
                 remedies(written, workers, busy, service, clients),
                 settings.stream().map(path -> Setting.of(written, path)).toArray(Setting[]::new));
@@ -180,7 +180,7 @@ public record RetriesFeedOverload() implements Rule {
                 clients.timeout(),
                 String.format(
                         Locale.ROOT,
-                        "%s users that ask %.3g times a second · service %s",
+                        "%s users at %.3g requests per second · service %s",
                         users,
                         questions / takes * NANOS_PER_SECOND,
                         Spans.about(Spans.mean(asked.service()))));

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// Several settings of a preset may follow from one time-out of the real system. Then a scenario
 /// that changes this time-out changes them all.
 @Definition(
-        "with a preset, all settings that follow from one time-out of the real system are those of"
-                + " the same time-out")
+        "with a preset, all settings derived from one timeout of the real system agree on its"
+                + " value")
 public record TimeoutChangedInPart() implements Rule {
 
     private static final String PROTOCOL = "protocol.";
@@ -64,9 +64,9 @@ public record TimeoutChangedInPart() implements Rule {
         return left.isEmpty()
                 ? Stream.empty()
                 : broken(
-                        "the run is that of no %s, which has one %s for all of these settings"
+                        "the run does not match any real %s, where one %s determines all these settings"
                                 .formatted(preset, parameter),
-                        "%s %s, as in %s, gives %s %s, and not %s"
+                        "%s %s, implied by %s, gives %s %s, not %s"
                                 .formatted(
                                         parameter,
                                         timeout.text(),

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// A recovery waits for its turn for as long as the one before takes. Otherwise, of partitions that
 /// fail together, only as many are recovered as may be at once, and the others give up in the line.
 @Definition(
-        "a recovery waits for its turn (`lockTimeout`) for at least as long as the one before it"
+        "a recovery waits for its turn (`lockTimeout`) at least as long as the previous recovery"
                 + " takes")
 public record TurnNeverComes() implements Rule {
 
@@ -31,12 +31,12 @@ public record TurnNeverComes() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "if more than %s fail together, the others give up before their turn comes"
+                "if failures overlap on more than %s, the remaining recoveries time out before their turn"
                         .formatted(
                                 recovery.maxConcurrent() == 1
-                                        ? "one partition"
-                                        : recovery.maxConcurrent() + " partitions"),
-                "lockTimeout %s < %s, the usual length of a recovery"
+                                        ? "one shard"
+                                        : recovery.maxConcurrent() + " shards"),
+                "lockTimeout %s < %s, the typical duration of a recovery"
                         .formatted(Spans.about(recovery.lockTimeout().get()), Spans.about(usual)),
                 Remedy.atLeast(
                         "protocol.recovery.lockTimeout",

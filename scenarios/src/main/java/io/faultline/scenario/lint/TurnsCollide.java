@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Recoveries that thwart each other wait for times that differ. If they all wait equally long,
 /// they meet again each time, until all have used up their attempts.
-@Definition("recoveries that thwart each other wait for different times")
+@Definition("recoveries that collide back off for different times")
 public record TurnsCollide() implements Rule {
 
     @Override
@@ -23,9 +23,9 @@ public record TurnsCollide() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "if more than %s partitions fail together, none of them is recovered"
+                "if more than %s shards fail together, none of them is recovered"
                         .formatted(recovery.maxConcurrent()),
-                "up to %s partitions may fail together > maxConcurrent %s, and all wait for the same"
+                "up to %s shards may fail together > maxConcurrent %s, and all back off for the same"
                                 .formatted(survivable, recovery.maxConcurrent())
                         + " time",
                 Remedy.set("protocol.recovery.contention", "queue"),

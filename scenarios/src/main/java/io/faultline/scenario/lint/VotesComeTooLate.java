@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// A candidate waits for votes for longer than they travel. Otherwise it begins another election
 /// before they arrive, and no member is ever elected.
-@Definition("a candidate waits for votes for longer than they travel")
+@Definition("a candidate waits for votes longer than their round trip takes")
 public record VotesComeTooLate() implements Rule {
 
     @Override
@@ -36,8 +36,8 @@ public record VotesComeTooLate() implements Rule {
             return Stream.empty();
         }
         return broken(
-                "no member is ever elected: each begins another election before its votes arrive",
-                "the longest %s %s < %s, the way to the nearest majority and back"
+                "no member is ever elected: each starts a new election before its votes arrive",
+                "the longest %s %s < %s, the round trip to the nearest majority"
                         .formatted(
                                 Setting.name(written, "protocol.leadership." + key),
                                 Spans.about(patience),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /// A setting that is written does something. If another one makes it meaningless, tuning it changes
 /// nothing.
-@Definition("a setting that is written does something")
+@Definition("every setting in the file has an effect")
 public record WithoutEffect() implements Rule {
 
     /// Settings that do nothing under a condition.
@@ -36,25 +36,25 @@ public record WithoutEffect() implements Rule {
                             scenario ->
                                     scenario.protocol().suspicion().policy()
                                             == SuspicionPolicy.COUNTING,
-                            "policy counting takes two reports, and knows no clock"),
+                            "policy counting acts on two reports and ignores time"),
                     new Idle(
                             "protocol.suspicion.",
                             List.of("policy", "strikes", "confirm", "poll"),
                             WithoutEffect::isNobodyReported,
-                            "it is about reports of missed rounds and synchronisations, and nothing"
-                                    + " here makes any"),
+                            "it applies to reports of missed rounds and synchronisations, and this"
+                                    + " scenario produces none"),
                     new Idle(
                             "protocol.recovery.",
                             List.of("lockTimeout", "onLockTimeout"),
                             scenario -> scenario.protocol().recovery().brakes().isPresent(),
-                            "with brakes recoveries wait until nothing holds them back"),
+                            "with throttling (brakes), recoveries wait without a timeout"),
                     new Idle(
                             "protocol.recovery.",
                             List.of("lockTimeout", "onLockTimeout"),
                             scenario ->
                                     scenario.protocol().recovery().contention()
                                             == Contention.COLLIDE,
-                            "recoveries that collide do not wait for a turn"),
+                            "with contention: collide, recoveries do not wait for a turn"),
                     new Idle(
                             "protocol.recovery.",
                             List.of("backoff"),
@@ -69,13 +69,13 @@ public record WithoutEffect() implements Rule {
                             "protocol.recovery.",
                             List.of("requeueEscalated", "inProgress"),
                             scenario -> scenario.protocol().quorum() instanceof Ungated,
-                            "without a quorum to ask for, there always is one"),
+                            "no quorum is required, so it is never lost"),
                     new Idle(
                             "protocol.",
                             List.of("barrier"),
                             WithoutEffect::isNoRoundOpened,
-                            "no round ever opens: partitions neither work (barrier.work) nor arrive"
-                                    + " by the script"),
+                            "no round ever opens: shards neither work (barrier.work) nor arrive"
+                                    + " through the script"),
                     new Idle(
                             "workload.clients.",
                             List.of("backoff", "budget"),
@@ -84,7 +84,7 @@ public record WithoutEffect() implements Rule {
                                             .flatMap(asked -> asked.clients())
                                             .filter(clients -> clients.retries() == 0)
                                             .isPresent(),
-                            "clients with retries: 0 ask once"),
+                            "clients with retries: 0 never retry"),
                     new Idle(
                             "workload.",
                             List.of("discipline"),
@@ -92,12 +92,12 @@ public record WithoutEffect() implements Rule {
                                     scenario.workload()
                                             .flatMap(asked -> asked.workers())
                                             .isPresent(),
-                            "workers serve operations in their place"),
+                            "operations are served by workers instead"),
                     new Idle(
                             "",
                             List.of("budget"),
                             scenario -> scenario.faults().isEmpty() && scenario.swarm().isEmpty(),
-                            "there are no faults that it could limit"));
+                            "there are no faults to limit"));
 
     @Override
     public Stream<Contradiction> check(Written written) {
@@ -109,7 +109,7 @@ public record WithoutEffect() implements Rule {
                                 .filter(path -> written.places().of(path).isPresent())
                                 .flatMap(path ->
                                         broken(
-                                                path + " does nothing here",
+                                                path + " has no effect",
                                                 idle.reason(),
                                                 Remedy.remove(path),
                                                 Setting.of(written, path))));

@@ -39,8 +39,8 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
             problems.add(
                     given.place(),
                     named == null
-                            ? "'preset' has no 'kind'; that is the name of the system"
-                            : "'preset' is a name, but this is " + named.noun());
+                            ? "'preset' requires 'kind', the name of the system"
+                            : "'preset' must be a name; got " + named.noun());
             return Optional.empty();
         }
         if (type == Yaml.Type.REFUSED) {
@@ -75,7 +75,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
         } else if (!(entry.value() instanceof Scalar(var place, var text, var type))) {
             problems.add(
                     entry.value().place(),
-                    "'%s' is one value, but this is %s"
+                    "'%s' must be a single value; got %s"
                             .formatted(entry.name(), entry.value().noun()));
         } else if (type != Yaml.Type.REFUSED) {
             try {
@@ -114,7 +114,8 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
             inputs.problems()
                     .add(
                             master.get().place(),
-                            "'master' chooses a master of a sentinel.conf; name that in 'file'");
+                            "'master' selects a master in a sentinel.conf; specify that file with"
+                                    + " 'file'");
         }
         var text = file.flatMap(it -> inputs.text(it.place(), it.text()));
         if (text.isEmpty()) {
@@ -149,7 +150,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
                 .ifPresent(it ->
                         problems.add(
                                 it.place(),
-                                "'%s' is a name, but this is %s".formatted(key, it.noun())));
+                                "'%s' must be a name; got %s".formatted(key, it.noun())));
         return value.filter(Scalar.class::isInstance).map(Scalar.class::cast);
     }
 

@@ -11,13 +11,12 @@ import java.util.stream.Stream;
 
 /// Where the parameters of a preset are in the files of its system.
 public record FileLayout(
-        @Setting("the format of its main configuration file") ConfigFormat format,
-        @Setting("how keys begin that show a file to be one of this system") List<String> typical,
+        @Setting("the format of the system's main configuration file") ConfigFormat format,
+        @Setting("key prefixes that identify a configuration file of this system")
+                List<String> typical,
         @Setting("prefixes that turn the name of a parameter into an environment variable")
                 List<String> variables,
-        @Setting(
-                        "the whole key paths of each parameter, those that take precedence first;"
-                                + " *.NAME if left out")
+        @Setting("the full key paths of each parameter, in order of precedence; default: *.NAME")
                 Map<String, List<String>> keys) {
 
     /// Read only when a scenario names a file.

@@ -64,7 +64,7 @@ public record Formula(String text) {
                         .filter(it -> !it.begin(parameters).equals(parameters.get(parameter)))
                         .findFirst()
                         .map(it ->
-                                "counts as %s: at %s"
+                                "is clamped to %s: at %s"
                                         .formatted(
                                                 it.begin(parameters).text(),
                                                 it.text.substring(limits.length())));

@@ -9,11 +9,10 @@ import java.util.Optional;
 
 /// A setting of the real system from which settings of the model follow.
 public record Parameter(
-        @Setting("what it is by default: a value, or a product of a number and a parameter")
-                String is,
-        @Setting("what a bare number counts there: ms, s or m; nothing if it is no time")
+        @Setting("the default: a value, or the product of a number and a parameter") String is,
+        @Setting("the unit of a bare number: ms, s or m; absent if the parameter is not a duration")
                 Optional<String> unit,
-        @Setting("other names that it is known by") List<String> or) {
+        @Setting("aliases of the parameter") List<String> or) {
 
     /// Whether its default follows from another parameter, as in `2 * tickTime`.
     boolean isDerived() {

@@ -11,38 +11,38 @@ import java.util.Optional;
 
 /// What a real system does about failures by default, as far as this model can say it.
 public record Preset(
-        @Setting("the system, and what of it") String about,
-        @Setting("the version whose defaults these are") String version,
-        @Setting("where they are documented") List<String> sources,
+        @Setting("the system, and the part of it that is modelled") String about,
+        @Setting("the version that the defaults are taken from") String version,
+        @Setting("where the defaults are documented") List<String> sources,
         @Setting(
-                        "how long it takes at most until a failure is noticed; if left out,"
-                                + " chance sets no limit")
+                        "the maximum time to detect a failure; default: unbounded, because"
+                                + " detection is random")
                 Optional<Duration> noticed,
-        @Setting("how its documentation puts that") String documented,
-        @Setting("what decides how long that takes") List<Fact> decides,
-        @Setting("what else the system does about failures, and this model cannot say")
+        @Setting("the detection time as the system's documentation states it") String documented,
+        @Setting("the behaviours that determine the detection time") List<Fact> decides,
+        @Setting("the parts of the system's failure handling that the model omits")
                 List<String> missing,
         @Setting(
-                        "the settings of the system from which those of the model follow, as they"
-                                + " are called in its own files")
+                        "the system's settings from which the model's settings are derived, named"
+                                + " as in its configuration files")
                 Map<String, Parameter> parameters,
-        @Setting("the settings") Protocol protocol,
+        @Setting("the model's settings") Protocol protocol,
         @Setting(
-                        "what members do about clients, in a scenario with a workload; if left out,"
-                                + " what protocol says")
+                        "how members handle clients in a scenario with a workload; default: as in"
+                                + " protocol")
                 Optional<MemberSettings> withClients) {
 
     /// Something that the system does.
     public record Fact(
-            @Setting("what that is") String what,
-            @Setting("the lines of the source that do it") List<String> lines) {}
+            @Setting("a description of the behaviour") String what,
+            @Setting("the source lines that implement the behaviour") List<String> lines) {}
 
     /// What is missing, as one sentence; nothing if nothing is.
     Optional<String> remark(String name) {
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "preset '%s' is not all that the system does; it leaves out %s"
+                        "preset '%s' models only part of the system; it omits %s"
                                 .formatted(name, String.join("; ", missing)));
     }
 }

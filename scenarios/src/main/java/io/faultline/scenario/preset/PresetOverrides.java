@@ -1,5 +1,6 @@
 package io.faultline.scenario.preset;
 
+import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Overrides;
 import io.faultline.scenario.format.Parameters;
@@ -20,7 +21,8 @@ import java.util.Optional;
 ///
 /// @param parameters the key of the mapping that holds the scenario's parameters
 /// @param keys the top-level keys of a scenario
-public record PresetOverrides(String parameters, List<String> keys) {
+/// @param formerKeys the former keys of renamed settings
+public record PresetOverrides(String parameters, List<String> keys, FormerKeys formerKeys) {
 
     /// The path of the preset in a scenario.
     public static final String AT = "protocol.preset";
@@ -48,6 +50,7 @@ public record PresetOverrides(String parameters, List<String> keys) {
                                 place,
                                 parameters,
                                 keys,
+                                formerKeys,
                                 problems);
             }
         }

@@ -43,7 +43,7 @@ final class SentinelMasters {
         } else if (master.isEmpty() && masters.values().stream().distinct().count() > 1) {
             throw new ConfigException(
                     named,
-                    "the file has masters with different settings: %s; choose one beside 'file', as in 'master: %s'"
+                    "the file has masters with different settings: %s; choose one next to 'file', as in 'master: %s'"
                             .formatted(
                                     String.join(", ", masters.keySet()),
                                     masters.firstEntry().getKey()));

@@ -55,8 +55,8 @@ final class SettingsFile {
         if (found == 0 && !isOfSystem && !entries.isEmpty()) {
             throw new ConfigException(
                     request.named().place(),
-                    ("%s has none of the settings that matter to preset '%s': %s. Nor does it look"
-                         + " like a configuration file of that system; leave 'file' out to use the"
+                    ("%s has none of the settings that preset '%s' uses (%s) and does not look like"
+                         + " a configuration file of that system; remove 'file' to use the"
                          + " defaults")
                             .formatted(
                                     request.named().text(),
@@ -164,7 +164,7 @@ final class SettingsFile {
             parameters.put(name, amount);
             boolean isPlain = !amount.isTime() || amount.text().equals(first.value().strip());
             notes.add(
-                    "took %s%s from %s"
+                    "read %s%s from %s"
                             .formatted(
                                     quoted(first),
                                     isPlain ? "" : " (" + amount.text() + ")",
@@ -217,7 +217,7 @@ final class SettingsFile {
                                 && path.isBelow(entry.key())) {
                     throw new ConfigException(
                             entry.place(),
-                            "the value of '%s' may set %s in a form that is not understood; %s"
+                            "the value of '%s' may set %s in an unsupported form; %s"
                                     .formatted(entry.key(), name, remedy(name)));
                 }
             }
@@ -225,7 +225,7 @@ final class SettingsFile {
     }
 
     private static String remedy(String name) {
-        return "set '" + name + "' in the scenario, beside 'file'";
+        return "set '" + name + "' in the scenario, next to 'file'";
     }
 
     private void noteDefaults(Map<String, Parameter> known) {

@@ -84,8 +84,8 @@ public record ClassPath(List<Path> places) {
                         || Stream.of(text.split(File.pathSeparator))
                                 .noneMatch(it -> it.startsWith(UP))
                 ? ""
-                : "; if this file was moved out of its project, do this in the folder of the"
-                        + " project";
+                : "; if this file was moved out of its project, run the command in the project"
+                        + " directory";
     }
 
     /// A class path as a file in a folder is to say it. People hand on a project as a whole, which
@@ -125,7 +125,7 @@ public record ClassPath(List<Path> places) {
         var place = Path.of(part);
         if (!Files.exists(place)) {
             throw new IllegalArgumentException(
-                    "%s names '%s', and there is no such jar or folder%s"
+                    "%s names '%s', but there is no such jar or directory%s"
                             .formatted(whence, part, hint(place)));
         }
         return List.of(place);
@@ -142,7 +142,7 @@ public record ClassPath(List<Path> places) {
             var names = beside.map(it -> it.getFileName().toString()).sorted().toList();
             var meant = Names.hint(at.getFileName().toString(), names);
             return meant.isEmpty() || BuildTool.isOutput(at)
-                    ? BuildTool.commandFor(at).map(" — '%s' makes it"::formatted).orElse("")
+                    ? BuildTool.commandFor(at).map(" — build it with '%s'"::formatted).orElse("")
                     : meant;
         } catch (IOException e) {
             return "";
@@ -156,13 +156,13 @@ public record ClassPath(List<Path> places) {
             files.forEach(jars::add);
             if (jars.isEmpty()) {
                 throw new IllegalArgumentException(
-                        whence + " names '" + part + "', and there is no jar in that folder");
+                        whence + " names '" + part + "', but that directory contains no jars");
             }
             Collections.sort(jars);
             return jars;
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "%s names '%s', and there is no such folder%s"
+                    "%s names '%s', but there is no such directory%s"
                             .formatted(whence, part, hint(folder)),
                     e);
         }

@@ -41,7 +41,7 @@ public record Libraries(List<String> names) {
         for (var name : names) {
             if (!NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(
-                        "a library is written group:artifact:version, as in org.apache.zookeeper:zookeeper:3.9.6, but was '%s'"
+                        "a library must be group:artifact:version, as in org.apache.zookeeper:zookeeper:3.9.6; got '%s'"
                                 .formatted(name));
             }
         }
@@ -96,7 +96,7 @@ public record Libraries(List<String> names) {
             var said = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (maven.onExit().join().exitValue() != 0) {
                 throw new IllegalArgumentException(
-                        "Maven does not find the libraries: "
+                        "Maven cannot resolve the libraries: "
                                 + said.lines()
                                         .filter(line -> line.contains("ERROR"))
                                         .findFirst()
@@ -117,8 +117,8 @@ public record Libraries(List<String> names) {
             return new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "libraries are found by Maven, and it cannot be started; install it, or put the"
-                            + " jars into a folder and name that, as in classPath: lib/*",
+                    "libraries requires Maven, which cannot be started; install it, or put the jars"
+                            + " in a directory and use classPath: lib/*",
                     e);
         }
     }

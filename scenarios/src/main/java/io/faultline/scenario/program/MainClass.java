@@ -46,7 +46,7 @@ public record MainClass(String name, List<Path> places) {
             var type = find(name, classes);
             if (type.isEmpty()) {
                 return Optional.of(
-                        "there is no class '%s' in the class path%s"
+                        "there is no class '%s' on the class path%s"
                                 .formatted(name, Names.hint(name, all())));
             }
             while (type.isPresent()) {
@@ -56,7 +56,7 @@ public record MainClass(String name, List<Path> places) {
                 var above = type.get().superclass().map(it -> it.asInternalName());
                 type = above.flatMap(it -> find(it.replace('/', '.'), classes));
             }
-            return Optional.of("the class '%s' has no method main".formatted(name));
+            return Optional.of("the class '%s' has no main method".formatted(name));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

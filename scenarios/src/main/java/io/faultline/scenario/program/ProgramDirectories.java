@@ -25,7 +25,7 @@ public final class ProgramDirectories {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(place)));
             return place;
         } catch (IOException e) {
-            throw new UncheckedIOException("there is no place for the files of programs", e);
+            throw new UncheckedIOException("cannot create a directory for the programs' files", e);
         }
     }
 

@@ -13,14 +13,15 @@ import java.util.TreeMap;
 /// What lies in the folder of a program when a run begins. Each run has a copy of its own.
 @Shorthand("folder")
 public record ProgramFiles(
-        @Setting("a folder, whose content is copied; none if left out") Optional<String> folder,
-        @Others @Setting("the text of further files, by name") Map<String, Literal> texts) {
+        @Setting("a directory whose contents are copied; default: none") Optional<String> folder,
+        @Others @Setting("the contents of additional files, by file name")
+                Map<String, Literal> texts) {
 
     public ProgramFiles {
         texts = Collections.unmodifiableMap(new TreeMap<>(texts));
         if (folder.isEmpty() && texts.isEmpty()) {
             throw new IllegalArgumentException(
-                    "files needs a folder, or the names and texts of files");
+                    "files must specify a directory (folder) or file contents (texts)");
         }
     }
 

@@ -136,7 +136,7 @@ public record ProgramPaths(Inputs inputs) {
                 // It can be read.
             } catch (IOException e) {
                 throw new IllegalArgumentException(
-                        "%s names '%s', which is no jar: %s"
+                        "%s names '%s', which is not a valid jar: %s"
                                 .formatted(CLASS_PATH, place, e.getMessage()),
                         e);
             }
@@ -156,11 +156,11 @@ public record ProgramPaths(Inputs inputs) {
         try {
             var folder = ClassPath.inFull(Path.of(text), folder(place));
             if (!Files.isDirectory(folder)) {
-                missing("folder", given, text);
+                missing("directory", given, text);
             }
             return new Scalar(place, folder.toString(), type);
         } catch (InvalidPathException e) {
-            inputs.problems().add(place, "'" + text + "' is not the name of a folder");
+            inputs.problems().add(place, "'" + text + "' is not a valid directory name");
             return given;
         }
     }

@@ -13,31 +13,34 @@ import java.util.Optional;
 /// A program as it is, on a machine of its own.
 public record ProgramSettings(
         @Setting(
-                        "another program, whose settings it has where nothing else is said here;"
-                                + " none if left out")
+                        "another program from which this one inherits the settings that it does not"
+                                + " specify; default: none")
                 Optional<String> like,
         @Setting(
-                        "the full name of the class whose main is called; if left out, that of"
-                                + " like, or the one that classPath names if it is one jar, as with"
-                                + " java -jar")
+                        "the fully qualified name of the main class; default: inherited through"
+                            + " like, or the jar's Main-Class if classPath is a single jar, as with"
+                            + " java -jar")
                 Optional<String> main,
-        @Setting("what main is given") List<Literal> arguments,
-        @Setting("what lies in its working directory, which is its own; nothing if left out")
+        @Setting("the arguments of main") List<Literal> arguments,
+        @Setting("the initial contents of the program's private working directory; default: empty")
                 Optional<ProgramFiles> files,
-        @Setting("system properties, beside those that every JVM has")
+        @Setting("system properties, in addition to the JVM's standard ones")
                 Map<String, Literal> properties,
-        @Setting("environment variables; it sees no others") Map<String, Literal> environment,
-        @Setting("where its classes are, as java takes it; as for all programs if left out")
+        @Setting("environment variables; the program sees no others")
+                Map<String, Literal> environment,
+        @Setting("the program's class path, in java's syntax; default: programs.classPath")
                 Optional<String> classPath,
         @Setting(
-                        "when it starts, counted from the end of the warm-up like the times of"
-                            + " faults; if left out, at the start of the run, before the warm-up")
+                        "the start time, counted from the end of the warm-up like fault times;"
+                                + " default: the start of the run, before the warm-up")
                 Optional<Duration> starts,
         @Setting(
-                        "how long after it has ended by itself it is started again; if left out, it"
-                                + " is not")
+                        "the delay before the program is restarted after it exits by itself;"
+                                + " default: no restart")
                 Optional<Duration> restartAfter,
-        @Setting("whether its assert statements are executed; as for all programs if left out")
+        @Setting(
+                        "whether to enable the program's assert statements; default:"
+                                + " programs.enableAssertions")
                 Optional<Boolean> enableAssertions) {
 
     public ProgramSettings {
@@ -46,8 +49,8 @@ public record ProgramSettings(
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         if (main.isEmpty() && like.isEmpty()) {
             throw new IllegalArgumentException(
-                    "a program needs main, the full name of its class, or like, another program,"
-                            + " or one jar as its classPath, which names it");
+                    "a program must have main (a fully qualified class name), like (another"
+                            + " program), or a single jar with a Main-Class as its classPath");
         }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");

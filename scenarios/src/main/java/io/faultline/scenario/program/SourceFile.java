@@ -133,7 +133,7 @@ public record SourceFile(Path file, String classPath) {
         var compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new IllegalArgumentException(
-                    "this Java has no compiler for '%s'; use a JDK".formatted(file));
+                    "this Java runtime has no compiler for '%s'; use a JDK".formatted(file));
         }
         var said = new DiagnosticCollector<JavaFileObject>();
         try (var files = compiler.getStandardFileManager(said, null, StandardCharsets.UTF_8)) {
@@ -187,7 +187,8 @@ public record SourceFile(Path file, String classPath) {
                     .map(it -> it.replace(File.separatorChar, '.'))
                     .orElseThrow(() ->
                             new IllegalArgumentException(
-                                    "'%s' has no class that is called like it".formatted(file)));
+                                    "'%s' must declare a class with the same name as the file"
+                                            .formatted(file)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.sweep;
 
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.PlanText;
@@ -159,14 +160,15 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     static List<Axis> times(Scenario scenario, Source written, String path) {
         var settings = settings(scenario);
         var references = PlanText.settings(written.text());
+        var current = ScenarioParser.FORMER_KEYS.current(path);
         return settings.sequencedKeySet().stream()
-                .filter(name -> name.equals(path) || name.startsWith(path + "."))
+                .filter(name -> name.equals(current) || name.startsWith(current + "."))
                 .flatMap(name -> parameters(name, references, scenario))
                 .distinct()
                 .filter(name -> isTime(settings.get(name)))
                 .map(name ->
                         new Axis(
-                                name,
+                                name.equals(current) ? path : name,
                                 Stream.of(0.5, 1.0, 2.0)
                                         .map(factor -> scaled(settings.get(name), factor))
                                         .toList(),

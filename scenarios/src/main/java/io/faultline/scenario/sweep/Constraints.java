@@ -2,6 +2,7 @@ package io.faultline.scenario.sweep;
 
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Draft;
 
@@ -35,7 +36,8 @@ public final class Constraints {
         var draft = draft(scenario);
         draft.paths().stream()
                 .filter(path -> draft.text(path).isPresent())
-                .forEach(path -> names.add(path.toString()));
+                .forEach(path ->
+                        names.addAll(ScenarioParser.FORMER_KEYS.spellings(path.toString())));
         return new Constraints(texts.stream().map(text -> Constraint.parse(text, names)).toList());
     }
 
@@ -67,7 +69,11 @@ public final class Constraints {
                                         .map(literal -> literal.text()))
                         .or(() ->
                                 draft.paths().stream()
-                                        .filter(path -> path.toString().equals(name))
+                                        .filter(path ->
+                                                path.toString()
+                                                        .equals(
+                                                                ScenarioParser.FORMER_KEYS.current(
+                                                                        name)))
                                         .findFirst()
                                         .flatMap(draft::text));
     }

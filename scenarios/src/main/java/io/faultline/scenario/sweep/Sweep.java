@@ -3,6 +3,7 @@ package io.faultline.scenario.sweep;
 import io.faultline.report.json.JsonObject;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.campaign.Campaign.Ending;
@@ -119,7 +120,10 @@ public final class Sweep implements Planner {
             settings.putAll(new SystemAxes(written).today(axes));
             for (var axis : axes) {
                 var whole = written.places().value(axis.path()).orElse("default");
-                values.put(axis.path(), settings.getOrDefault(axis.path(), whole));
+                values.put(
+                        axis.path(),
+                        settings.getOrDefault(
+                                ScenarioParser.FORMER_KEYS.current(axis.path()), whole));
             }
             var all = new ArrayList<Cell>();
             all.add(new Cell(0, values, text, replay, ""));

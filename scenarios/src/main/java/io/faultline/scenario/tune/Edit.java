@@ -43,7 +43,7 @@ final class Edit {
         var found = new ArrayList<Map.Entry<Scalar, String>>();
         var added = new ArrayList<String>();
         for (var value : values.entrySet()) {
-            var name = value.getKey();
+            var name = ScenarioParser.FORMER_KEYS.current(value.getKey());
             var path = ScenarioParser.OVERRIDES.path(tree, name).map(it -> it.replace("\"", ""));
             var scalar = places.getOrDefault("params." + name, places.get(path.orElse(name)));
             if (scalar != null) {
@@ -87,7 +87,7 @@ final class Edit {
 
     private static void collect(Yaml node, String path, Map<String, Scalar> places) {
         switch (node) {
-            case Scalar scalar -> places.put(path, scalar);
+            case Scalar scalar -> places.put(ScenarioParser.FORMER_KEYS.current(path), scalar);
             case Mapping(_, var entries) ->
                     entries.forEach(entry ->
                             collect(

@@ -6,6 +6,6 @@ public final class AbandonedJobException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     AbandonedJobException(Throwable cause) {
-        super("the JVM in which programs run did not stop, and was killed", cause);
+        super("the worker JVM that runs the programs did not stop and was killed", cause);
     }
 }

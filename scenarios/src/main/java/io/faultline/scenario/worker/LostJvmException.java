@@ -14,7 +14,7 @@ public final class LostJvmException extends RuntimeException {
     /// @param complaints its last lines
     LostJvmException(String what, boolean wasKilled, List<String> complaints, Throwable cause) {
         super(
-                "the JVM in which programs run "
+                "the worker JVM that runs the programs "
                         + what
                         + (complaints.isEmpty() ? "" : ":\n" + String.join("\n", complaints)),
                 cause);

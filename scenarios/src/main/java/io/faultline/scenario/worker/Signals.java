@@ -52,7 +52,7 @@ public final class Signals {
                 throw new IllegalStateException(e.getCause());
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("jdk.unsupported is not what it was", e);
+            throw new IllegalStateException("the signal API of jdk.unsupported has changed", e);
         }
     }
 }

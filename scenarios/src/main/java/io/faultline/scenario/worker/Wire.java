@@ -120,7 +120,7 @@ final class Wire {
                                     .peek(accessor -> accessor.setAccessible(true))
                                     .toArray(Method[]::new));
                 } catch (NoSuchMethodException e) {
-                    throw new AssertionError("every record has its constructor", e);
+                    throw new AssertionError("every record has a canonical constructor", e);
                 }
             }
         }
@@ -146,7 +146,7 @@ final class Wire {
                         .constructor()
                         .newInstance(values);
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot make a " + type + " as it was sent", e);
+                throw new IllegalStateException("cannot deserialise " + type, e);
             }
         }
     }

@@ -128,7 +128,8 @@ final class WorkerJvm implements AutoCloseable {
             }
             throw lost(e);
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("this JVM lacks a class that the other one has", e);
+            throw new IllegalStateException(
+                    "the worker JVM sent a class that this JVM cannot load", e);
         }
     }
 
@@ -151,22 +152,22 @@ final class WorkerJvm implements AutoCloseable {
             listener.join();
             synchronized (complaints) {
                 return new LostJvmException(
-                        hasEnded ? ended(code) : "has sent something else than results",
+                        hasEnded ? ended(code) : "sent data that is not a result",
                         hasEnded && code > SIGNALLED,
                         List.copyOf(complaints),
                         cause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new LostJvmException("has ended", false, List.of(), cause);
+            return new LostJvmException("exited", false, List.of(), cause);
         }
     }
 
     private static String ended(int code) {
-        return "has ended with exit code "
+        return "exited with code "
                 + code
                 + (code == KILLED
-                        ? ": it was killed, as the operating system does when memory is short"
+                        ? ": it was killed, possibly by the operating system for lack of memory"
                         : "");
     }
 

@@ -80,7 +80,7 @@ public final class WorkerPool {
         try {
             return new WorkerJvm(options.get());
         } catch (IOException e) {
-            throw new UncheckedIOException("no further JVM can be started", e);
+            throw new UncheckedIOException("cannot start another worker JVM", e);
         }
     }
 }

@@ -130,7 +130,7 @@ public final class ConfigFile {
         try {
             return path.resolveSibling(name);
         } catch (InvalidPathException e) {
-            throw new ConfigException(named, "'" + name + "' is not the name of a file", e);
+            throw new ConfigException(named, "'" + name + "' is not a valid file name", e);
         }
     }
 

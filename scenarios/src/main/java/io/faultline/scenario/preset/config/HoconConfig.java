@@ -124,7 +124,7 @@ final class HoconConfig {
                         place,
                         "the required include '"
                                 + name
-                                + "' is not beside this file; put it there");
+                                + "' must be in the same directory as this file");
             } else if (found.isEmpty()) {
                 file.skip(place, name + " (no such file)");
             }
