@@ -16,7 +16,7 @@ ceph:
   down: 12m
   slo: 2s
 consul:
-  question: for how long are clients sent to the services of a dead node?
+  question: how long are clients routed to the services of a dead node?
   shard: service instances
   storage: standbys
   replicas: 1
@@ -24,7 +24,7 @@ consul:
   down: 90s
   slo: 30s
 elasticsearch:
-  question: for how long are primary shards unavailable when a data node is lost?
+  question: how long are primary shards unavailable when a data node is lost?
   shard: primary shards
   storage: standbys
   replicas: 1
@@ -34,7 +34,7 @@ elasticsearch:
   down: 2m
   slo: 35s
 etcd:
-  question: for how long is there no leader when the leader is killed?
+  question: how long is there no leader when the leader is killed?
   shard: members, each with its share of the clients
   members: 3
   storage: standbys
@@ -49,8 +49,8 @@ etcd:
   slo: 5s
   leaderless: 5s
 hazelcast:
-  question: for how long are partitions unavailable until their backups are promoted?
-  shard: groups of partitions
+  question: how long are partitions unavailable until their backups are promoted?
+  shard: groups of Hazelcast partitions
   storage: standbys
   replicas: 1
   copies: "rebuildAfter: 1s"
@@ -66,8 +66,8 @@ hdfs:
   down: 17m
   slo: 2s
 kafka-brokers:
-  question: for how long do partitions have no leader when a broker is lost?
-  shard: partitions of topics
+  question: how long do partitions have no leader when a broker is lost?
+  shard: topic partitions
   storage: standbys
   replicas: 2
   copies: "rebuildAfter: 24h"
@@ -75,13 +75,13 @@ kafka-brokers:
   down: 1m
   slo: 11s
 kubernetes:
-  question: how long does it take until the pods of a lost node run elsewhere?
+  question: how long until the pods of a lost node run elsewhere?
   shard: pods
-  protocol: ["recovery: { phases: { redistributing: 5s..15s }, maxConcurrent: 30 } # the start of a pod"]
+  protocol: ["recovery: { phases: { redistributing: 5s..15s }, maxConcurrent: 30 } # pod startup time"]
   down: 10m
   slo: 9m
 mongodb:
-  question: for how long is there no primary when the primary is killed?
+  question: how long is there no primary when the primary is killed?
   shard: members, each with its share of the clients
   members: 3
   storage: standbys
@@ -95,13 +95,13 @@ mongodb:
   slo: 25s
   leaderless: 25s
 orleans:
-  question: how long does it take until the grains of a lost silo are activated elsewhere?
+  question: how long until the grains of a lost silo are activated elsewhere?
   shard: groups of grains
   protocol: ["recovery: { maxConcurrent: 30 }"]
   down: 90s
   slo: 30s
 patroni:
-  question: for how long is there no primary when the primary is killed?
+  question: how long is there no primary when the primary is killed?
   shard: members, each with its share of the clients
   members: 3
   storage: standbys
@@ -116,14 +116,14 @@ patroni:
   slo: 33s
   leaderless: 31s
 pekko:
-  question: how long does it take until the shards of a lost member are started elsewhere?
-  shard: shards of Cluster Sharding
+  question: how long until the shards of a lost member are started elsewhere?
+  shard: Cluster Sharding shards
   protocol: ["recovery: { phases: { detecting: 20s }, maxConcurrent: 30 } # down-removal-margin"]
   down: 2m
   slo: 50s
 rabbitmq:
-  question: for how long are replicated queues unavailable when a node is lost?
-  shard: replicated queues, which wait for the net tick here; quorum queues notice silence sooner
+  question: how long are replicated queues unavailable when a node is lost?
+  shard: replicated queues, which wait for the net tick here; quorum queues detect silence sooner
   storage: standbys
   replicas: 2
   copies: "rebuildAfter: 24h"
@@ -131,7 +131,7 @@ rabbitmq:
   down: 2m
   slo: 77s
 redis-cluster:
-  question: for how long are hash slots unavailable when a master is lost, and which writes are lost?
+  question: how long are hash slots unavailable when a master is lost, and which writes are lost?
   shard: masters
   storage: standbys
   replicas: 1

@@ -1,19 +1,19 @@
-# What real systems do about failures by default. The record Preset says what the keys mean, and Formula what follows the sign =.
+# The default failure handling of real systems. The record Preset documents the keys, and Formula the expressions after =.
 cassandra:
-  about: Apache Cassandra, whose nodes judge each other by the rhythm of their gossip
+  about: Apache Cassandra, whose nodes detect failures from the intervals between gossip updates
   version: "5.0.9"
   sources:
     - https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/FailureDetector.java#L342
     - https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/Gossiper.java#L337
-  documented: "no bound: phi > 8 with an exponential model is silence of 18.4 mean intervals between news of a node, of 1 s to 2 s each"
+  documented: "no bound: phi > 8 with an exponential model means a silence of 18.4 mean intervals between a node's updates, each 1 s to 2 s"
   decides:
-    - what: "a node is down after a silence of 18.4 times the mean interval between its news"
+    - what: "a node is marked down after a silence of 18.4 times the mean interval between its updates"
       lines: [https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/FailureDetector.java#L356]
-    - what: "intervals above 2 s are not learnt from"
+    - what: "intervals above 2 s are excluded from the mean"
       lines: [https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/FailureDetector.java#L509]
-    - what: "after a pause of its own of 5 s a node marks no other down for 5 s"
+    - what: "after a local pause of 5 s, a node marks no other node down for 5 s"
       lines: [https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/gms/FailureDetector.java#L342]
-  missing: ["that nodes which are taken to be dead are told less often", "that nothing is copied until an operator replaces a node", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
+  missing: ["less frequent gossip to nodes that are considered dead", "the wait for an operator to replace a node before any data is copied", "separate views on each side of a network split (the run shows the view of the node named coordinator)"]
   parameters:
     phi_convict_threshold: { is: "8" }
     cassandra.max_local_pause_in_ms: { is: 5s, unit: ms, or: [maxLocalPause] }
@@ -24,7 +24,7 @@ cassandra:
     suspicion: { healing: by-heartbeat, ownPause: { longer: = cassandra.max_local_pause_in_ms, quiet: = cassandra.max_local_pause_in_ms } }
     quorum: ungated
 ceph:
-  about: OSDs of Ceph, which ask each other, and are copied elsewhere ten minutes after they went down
+  about: Ceph OSDs, which probe each other and whose data is copied elsewhere ten minutes after they go down
   version: "18.2.7"
   sources:
     - https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L5610
@@ -33,17 +33,17 @@ ceph:
   noticed: 28s
   documented: "osd_heartbeat_grace 20 s, and two reporters, each of which reports every 5 s"
   decides:
-    - what: "an OSD is asked by ten others, or by all if there are fewer"
+    - what: "an OSD is probed by ten others, or by all if there are fewer"
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L5610]
-    - what: "they ask every 0.5 s to 5.9 s, and report it when a question was not answered for 20 s"
+    - what: "peers probe every 0.5 s to 5.9 s, and report an OSD when a probe has had no response for 20 s"
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L6109, https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L6199]
-    - what: "reports leave every 5 s, and two make it down"
+    - what: "reports are sent every 5 s, and two reports mark an OSD down"
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L6389, https://github.com/ceph/ceph/blob/v18.2.7/src/mon/OSDMonitor.cc#L3290]
-    - what: "a refused connection is reported at once, and one such report is enough"
+    - what: "a refused connection is reported immediately, and one such report is enough"
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L6710, https://github.com/ceph/ceph/blob/v18.2.7/src/mon/OSDMonitor.cc#L3398]
-    - what: "it is out, and its data are copied, 600 s after it went down"
+    - what: "an OSD is marked out, and its data is copied, 600 s after it went down"
       lines: [https://github.com/ceph/ceph/blob/v18.2.7/src/common/options/mon.yaml.in#L934]
-  missing: ["that each of more than eleven OSDs is asked by ten others", "that both reporters must be on different hosts", "that an OSD which often failed is given more time", "that none is marked down while less than 30 % are up", "that I/O to an OSD blocks until it is marked down"]
+  missing: ["the limit of ten probing peers in clusters of more than eleven OSDs", "the rule that the two reporters must be on different hosts", "the longer grace period for an OSD that has often failed", "the rule that no OSD is marked down while fewer than 30 % are up", "blocking of I/O to an OSD until it is marked down"]
   parameters:
     osd_heartbeat_grace: { is: 20s, unit: s, or: [grace] }
     osd_heartbeat_interval: { is: 6s, unit: s, or: [interval] }
@@ -69,20 +69,20 @@ ceph:
     members: { declaredFailed: step-down, patience: { times: 5, within: 10m } }
     recovery: { brakes: { alive: 75%, notWhole: rack } }
 consul:
-  about: agents of Consul, which ask each other in turn (memberlist, in a local network)
+  about: Consul agents, which probe each other in turn (memberlist, LAN settings)
   version: memberlist 0.6.0
   sources:
     - https://github.com/hashicorp/memberlist/blob/v0.6.0/config.go#L312
     - https://github.com/hashicorp/memberlist/blob/v0.6.0/suspicion.go#L85
-  documented: "no bound: a member is asked at random times, and then suspected for 4 s to 24 s among ten"
+  documented: "no bound: a member is probed at random times, and then suspected for 4 s to 24 s in a cluster of ten"
   decides:
-    - what: "each member asks one other every second, in a shuffled order"
+    - what: "each member probes one other member every second, in shuffled order"
       lines: [https://github.com/hashicorp/memberlist/blob/v0.6.0/state.go#L232]
-    - what: "three helpers ask as well after 500 ms"
+    - what: "after 500 ms, three other members probe indirectly"
       lines: [https://github.com/hashicorp/memberlist/blob/v0.6.0/config.go#L312]
-    - what: "a suspicion lasts 4 s among ten, and up to six times that without others that say the same"
+    - what: "in a cluster of ten, a suspicion lasts 4 s, or up to six times as long if no other member confirms it"
       lines: [https://github.com/hashicorp/memberlist/blob/v0.6.0/suspicion.go#L85]
-  missing: ["that a failed server is removed from the quorum of servers", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
+  missing: ["removal of a failed server from the server quorum", "separate views on each side of a network split (the run shows the view of the node named coordinator)"]
   parameters:
     gossip_lan.probe_interval: { is: 1s, unit: s, or: [probeInterval] }
     gossip_lan.probe_timeout: { is: 500ms, unit: s, or: [probeTimeout] }
@@ -104,21 +104,21 @@ consul:
     quorum: ungated
     members: { declaredFailed: refute }
 elasticsearch:
-  about: data nodes of Elasticsearch, which the master checks
+  about: Elasticsearch data nodes, which the master checks
   version: "9.1.0"
   sources:
     - https://github.com/elastic/elasticsearch/blob/v9.1.0/server/src/main/java/org/elasticsearch/cluster/coordination/FollowersChecker.java#L71
     - https://www.elastic.co/guide/en/elasticsearch/reference/current/modules-discovery-settings.html
   noticed: 33s
-  documented: "follower_check: 3 checks with a timeout of 10 s each, 1 s after the one before"
+  documented: "follower_check: 3 checks, each with a 10 s timeout and 1 s after the previous one"
   decides:
-    - what: "a node is asked again 1 s after its answer, or after the time for it"
+    - what: "a node is probed again 1 s after its response or timeout"
       lines: [https://github.com/elastic/elasticsearch/blob/v9.1.0/server/src/main/java/org/elasticsearch/cluster/coordination/FollowersChecker.java#L323]
-    - what: "three times 10 s without an answer, and it is removed"
+    - what: "a node is removed after three 10 s timeouts"
       lines: [https://github.com/elastic/elasticsearch/blob/v9.1.0/server/src/main/java/org/elasticsearch/cluster/coordination/FollowersChecker.java#L346]
-    - what: "a closed connection removes it at once"
+    - what: "a closed connection removes the node immediately"
       lines: [https://github.com/elastic/elasticsearch/blob/v9.1.0/server/src/main/java/org/elasticsearch/cluster/coordination/FollowersChecker.java#L262]
-    - what: "its copies are made anew a minute after it was removed"
+    - what: "its shard copies are rebuilt one minute after its removal"
       lines: [https://github.com/elastic/elasticsearch/blob/v9.1.0/server/src/main/java/org/elasticsearch/cluster/routing/UnassignedInfo.java#L84]
   missing: ["the election of another master"]
   parameters:
@@ -134,24 +134,24 @@ elasticsearch:
     members: { noQuorum: { reaction: refuse-writes, silence: = cluster.fault_detection.follower_check.retry_count * cluster.fault_detection.follower_check.timeout + 2s } }
     recovery: { brakes: { perNode: 2 } }
 etcd:
-  about: members of etcd, which elect a leader
+  about: etcd members, which elect a leader
   version: "3.6.14"
   sources:
     - https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L2045
     - https://github.com/etcd-io/etcd/blob/v3.6.14/server/embed/config.go#L1270
     - https://etcd.io/docs/latest/tuning
   noticed: 1900ms
-  documented: "election timeout 1000 ms: a follower stands after 10 to 19 ticks of 100 ms, the first of which has begun"
+  documented: "election timeout 1000 ms: a follower starts an election after 10 to 19 ticks of 100 ms, the first of which is partial"
   decides:
-    - what: "a follower stands for election after 10 to 19 whole ticks without its leader, drawn by chance"
+    - what: "a follower starts an election after a random 10 to 19 whole ticks without hearing from its leader"
       lines: [https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L2045]
-    - what: "a member that heard its leader less than 10 ticks ago does not answer a candidate"
+    - what: "a member that heard from its leader less than 10 ticks ago ignores candidates"
       lines: [https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L1095]
-    - what: "a leader looks every 10 ticks for a majority, and else steps down"
+    - what: "a leader checks for a majority every 10 ticks, and steps down without one"
       lines: [https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L862]
-    - what: "a tick is a heartbeat interval, and the rest of the division is left out"
+    - what: "a tick is one heartbeat interval, and the election timeout is rounded down to whole ticks"
       lines: [https://github.com/etcd-io/etcd/blob/v3.6.14/server/embed/config.go#L1498]
-  missing: ["that no write succeeds during an election: here members that hear a majority continue to answer", "that serializable reads succeed without a quorum"]
+  missing: ["write failures during an election (here, members that hear a majority keep responding)", "serializable reads, which succeed without a quorum"]
   parameters:
     heartbeat-interval: { is: 100ms, unit: ms }
     election-timeout: { is: 1s, unit: ms }
@@ -159,7 +159,7 @@ etcd:
     leadership: { kind: election, heartbeat: = heartbeat-interval, timeout: = election-timeout // heartbeat-interval * heartbeat-interval .. 2 * election-timeout // heartbeat-interval * heartbeat-interval, preVote: true, loyalty: = election-timeout, resign: = 1.5 * election-timeout, tick: = heartbeat-interval }
   withClients: { noQuorum: { reaction: refuse-all, heartbeat: = election-timeout / 2, silence: = 1.5 * election-timeout } }
 hazelcast:
-  about: members of Hazelcast, which the oldest of them removes
+  about: Hazelcast members, of which the oldest removes failed members
   version: "5.5.0"
   sources:
     - https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/cluster/impl/ClusterHeartbeatManager.java#L211
@@ -168,15 +168,15 @@ hazelcast:
   noticed: 65s
   documented: "hazelcast.max.no.heartbeat.seconds 60, and a heartbeat every 5 s"
   decides:
-    - what: "members send heartbeats every 5 s, and look at the same time"
+    - what: "members send heartbeats and check for timeouts every 5 s"
       lines: [https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/cluster/impl/ClusterHeartbeatManager.java#L211]
     - what: "a member is suspected when its last heartbeat is 60 s old"
       lines: [https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/cluster/fd/DeadlineClusterFailureDetector.java#L43]
-    - what: "a closed connection is opened anew, and the fourth failure, each 100 ms after the one before, makes it suspected"
+    - what: "a closed connection is retried every 100 ms, and the member is suspected after the fourth failure"
       lines: [https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/server/tcp/TcpServerConnectionErrorHandler.java#L42]
-    - what: "after a pause of its own of 30 s a member counts all others as heard"
+    - what: "after a local pause of 30 s, a member treats all others as just heard from"
       lines: [https://github.com/hazelcast/hazelcast/blob/v5.5.0/hazelcast/src/main/java/com/hazelcast/internal/cluster/impl/ClusterHeartbeatManager.java#L448]
-  missing: ["that the loss of the oldest member takes longer: the next one first claims its role, and waits up to 120 s for all others to agree (hazelcast.mastership.claim.timeout.seconds)", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
+  missing: ["the longer failover when the oldest member is lost, where the next oldest claims its role and waits up to 120 s for all others to agree (hazelcast.mastership.claim.timeout.seconds)", "separate views on each side of a network split (the run shows the view of the node named coordinator)"]
   parameters:
     hazelcast.heartbeat.interval.seconds: { is: 5s, unit: s, or: [heartbeatInterval] }
     hazelcast.max.no.heartbeat.seconds: { is: 60s, unit: s, or: [maxNoHeartbeat] }
@@ -190,21 +190,21 @@ hazelcast:
     members: { noQuorum: { reaction: refute, heartbeat: = hazelcast.heartbeat.interval.seconds, silence: = hazelcast.max.no.heartbeat.seconds }, returns: by-merging }
     recovery: { brakes: { perNode: 10 } }
 hdfs:
-  about: DataNodes of HDFS, whose blocks are copied when they are dead
+  about: HDFS DataNodes, whose blocks are copied when they are declared dead
   version: "3.4.3"
   sources:
     - https://github.com/apache/hadoop/blob/rel/release-3.4.3/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/DatanodeManager.java#L309
     - https://github.com/apache/hadoop/blob/rel/release-3.4.3/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/HeartbeatManager.java#L541
   noticed: 930s
-  documented: "2 · recheck 300 s + 10 · heartbeat 3 s = 630 s, and they are looked for every 300 s"
+  documented: "2 · recheck 300 s + 10 · heartbeat 3 s = 630 s, checked every 300 s"
   decides:
     - what: "a DataNode is dead when its last heartbeat is older than 2 · 300 s + 10 · 3 s"
       lines: [https://github.com/apache/hadoop/blob/rel/release-3.4.3/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/DatanodeManager.java#L309]
-    - what: "the NameNode looks every 300 s"
+    - what: "the NameNode checks every 300 s"
       lines: [https://github.com/apache/hadoop/blob/rel/release-3.4.3/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/HeartbeatManager.java#L541]
-    - what: "with dfs.namenode.avoid.write.stale.datanode it looks every 30 s"
+    - what: "with dfs.namenode.avoid.write.stale.datanode, it checks every 30 s"
       lines: [https://github.com/apache/hadoop/blob/rel/release-3.4.3/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/HeartbeatManager.java#L104]
-  missing: ["that a node is avoided when it is stale", "how many blocks are copied at once"]
+  missing: ["avoidance of stale nodes", "the limit on blocks copied at once"]
   parameters:
     dfs.namenode.heartbeat.recheck-interval: { is: 300s, unit: ms, or: [recheckInterval] }
     dfs.heartbeat.interval: { is: 3s, unit: s, or: [heartbeatInterval] }
@@ -215,21 +215,21 @@ hdfs:
     suspicion: { healing: by-heartbeat }
     quorum: ungated
 kafka-brokers:
-  about: brokers of Apache Kafka, which the controller fences when their lease is over
+  about: Apache Kafka brokers, which the controller fences when their lease expires
   version: "4.0.0"
   sources:
     - https://github.com/apache/kafka/blob/4.0.0/metadata/src/main/java/org/apache/kafka/controller/QuorumController.java#L1659
     - https://github.com/apache/kafka/blob/4.0.0/server/src/main/java/org/apache/kafka/server/config/KRaftConfigs.java#L45
   noticed: 10125ms
-  documented: "broker.session.timeout.ms 9000, and the controller looks every eighth of it"
+  documented: "broker.session.timeout.ms 9000, checked at intervals of one eighth of the timeout"
   decides:
-    - what: "a session is over when the last heartbeat is older than the time-out"
+    - what: "a session expires when the last heartbeat is older than the timeout"
       lines: [https://github.com/apache/kafka/blob/4.0.0/metadata/src/main/java/org/apache/kafka/controller/BrokerHeartbeatTracker.java#L131]
-    - what: "the controller looks every eighth of that"
+    - what: "the controller checks at intervals of one eighth of the timeout"
       lines: [https://github.com/apache/kafka/blob/4.0.0/metadata/src/main/java/org/apache/kafka/controller/QuorumController.java#L1659]
-    - what: "the time-out is 9 s, and the next heartbeat is sent 2 s after the answer to the last one"
+    - what: "the timeout is 9 s, and each heartbeat is sent 2 s after the response to the previous one"
       lines: [https://github.com/apache/kafka/blob/4.0.0/server/src/main/java/org/apache/kafka/server/config/KRaftConfigs.java#L45]
-  missing: ["that other replicas lead, unless recovery.strategy is failover", "that lost replicas are not rebuilt: buckets.rebuildAfter decides that", "the failover of the controller"]
+  missing: ["failover to other replicas, unless recovery.strategy is failover", "the fact that Kafka does not rebuild lost replicas (buckets.rebuildAfter controls this)", "controller failover"]
   parameters:
     broker.session.timeout.ms: { is: 9s, unit: ms, or: [sessionTimeout] }
     broker.heartbeat.interval.ms: { is: 2s, unit: ms, or: [heartbeatInterval] }
@@ -238,24 +238,24 @@ kafka-brokers:
     suspicion: { healing: by-heartbeat }
     quorum: ungated
 kubernetes:
-  about: nodes of Kubernetes, whose pods are moved five minutes after they became unreachable
+  about: Kubernetes nodes, whose pods are moved five minutes after the node becomes unreachable
   version: "1.32 and later"
   sources:
     - https://kubernetes.io/docs/concepts/architecture/nodes/
     - https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/nodelifecycle/config/v1alpha1/defaults.go
     - https://github.com/kubernetes/kubernetes/blob/v1.28.0/pkg/controller/nodelifecycle/node_lifecycle_controller.go#L1104
   noticed: 55s
-  documented: "node-monitor-grace-period 50 s (40 s in older versions), looked at every 5 s"
+  documented: "node-monitor-grace-period 50 s (40 s in older versions), checked every 5 s"
   decides:
-    - what: "the controller looks every 5 s"
+    - what: "the controller checks every 5 s"
       lines: [https://github.com/kubernetes/kubernetes/blob/032a4d93fac543e639a783003a54180ff2fec941/pkg/controller/nodelifecycle/config/v1alpha1/defaults.go#L52]
-    - what: "a node is unreachable when 50 s have passed since it saw that the lease was renewed"
+    - what: "a node is unreachable 50 s after the controller last saw its lease renewed"
       lines: [https://github.com/kubernetes/kubernetes/blob/032a4d93fac543e639a783003a54180ff2fec941/pkg/controller/nodelifecycle/config/v1alpha1/defaults.go#L46]
     - what: "pods are deleted 300 s after that"
       lines: [https://github.com/kubernetes/kubernetes/blob/012b085ac870d359131f4251213bf2fff1d15aa0/plugin/pkg/admission/defaulttolerationseconds/admission.go#L36]
-    - what: "a kubelet renews its lease every quarter of 40 s"
+    - what: "a kubelet renews its 40 s lease every 10 s"
       lines: [https://kubernetes.io/docs/concepts/architecture/nodes/]
-  missing: ["that fewer pods are moved, or none, when 55 % of a zone are unreachable", "that pods of a node that is cut off run on"]
+  missing: ["slower or suspended eviction when 55 % of a zone is unreachable", "pods that keep running on an isolated node"]
   parameters:
     node-monitor-grace-period: { is: 50s, unit: s }
     nodeLeaseDurationSeconds: { is: 40s, unit: s }
@@ -267,22 +267,22 @@ kubernetes:
     quorum: ungated
     recovery: { brakes: { rate: 6/m } }
 mongodb:
-  about: a replica set of MongoDB, which elects a primary
+  about: a MongoDB replica set, which elects a primary
   version: "8.0.32"
   sources:
     - https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/replication_coordinator_impl_heartbeat.cpp#L1291
     - https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/oplog_fetcher.cpp#L154
     - https://www.mongodb.com/docs/manual/core/replica-set-elections/
   noticed: 11500ms
-  documented: "electionTimeoutMillis 10000, and up to 15 % more by chance"
+  documented: "electionTimeoutMillis 10000, plus a random offset of up to 15 %"
   decides:
-    - what: "a secondary stands for election after the time-out and up to 15 % more by chance"
+    - what: "a secondary starts an election after the timeout plus a random offset of up to 15 %"
       lines: [https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/replication_coordinator_impl_heartbeat.cpp#L1291]
-    - what: "each batch of the oplog is a sign of life, and an empty one comes after half of the time-out at the latest"
+    - what: "each oplog batch is a sign of life, and an empty batch is sent after at most half the timeout"
       lines: [https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/oplog_fetcher.cpp#L154]
-    - what: "a primary steps down when it has had no news of a majority for the time-out"
+    - what: "a primary steps down when it has not heard from a majority within the timeout"
       lines: [https://github.com/mongodb/mongo/blob/r8.0.32/src/mongo/db/repl/topology_coordinator.cpp#L1361]
-  missing: ["that no write succeeds during an election: here members that hear a majority continue to answer", "that a new primary first catches up", "that elections come up to 2 s later while clients write, since each write is a sign of life"]
+  missing: ["write failures during an election (here, members that hear a majority keep responding)", "the catch-up phase of a new primary", "elections that start up to 2 s later while clients write, because each write is a sign of life"]
   parameters:
     electionTimeoutMillis: { is: 10s, unit: ms, or: [electionTimeout] }
     heartbeatIntervalMillis: { is: 2s, unit: ms, or: [heartbeatInterval] }
@@ -290,21 +290,21 @@ mongodb:
     leadership: { kind: election, heartbeat: = electionTimeoutMillis / 2 at most heartbeatIntervalMillis, timeout: = electionTimeoutMillis .. 1.15 * electionTimeoutMillis, preVote: true, resign: = electionTimeoutMillis }
   withClients: { noQuorum: { reaction: refuse-writes, heartbeat: = electionTimeoutMillis / 2 at most heartbeatIntervalMillis, silence: = electionTimeoutMillis } }
 orleans:
-  about: silos of Orleans, which ask each other and vote on who is dead
+  about: Orleans silos, which probe each other and vote to declare a silo dead
   version: "10.2.2"
   sources:
     - https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L192
     - https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Core/Configuration/Options/ClusterMembershipOptions.cs#L14
   noticed: 25s
-  documented: "a probe every 5 s, each with a timeout of 5 s; 3 missed ones make a vote, and 2 votes a death"
+  documented: "a probe every 5 s with a 5 s timeout; 3 missed probes cause a vote, and 2 votes declare a silo dead"
   decides:
-    - what: "a silo is asked every 5 s, and has 5 s to answer"
+    - what: "a silo is probed every 5 s and has 5 s to respond"
       lines: [https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L170, https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Core/Configuration/Options/ClusterMembershipOptions.cs#L14]
-    - what: "the third question goes by way of another silo, with twice the time"
+    - what: "the third probe goes through another silo, with twice the timeout"
       lines: [https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L193, https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L244]
-    - what: "if that one gets no answer, both votes are there"
+    - what: "if the indirect probe gets no response, it supplies both votes"
       lines: [https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/MembershipTableManager.cs#L878]
-  missing: ["that each of more than eleven silos is asked by ten others", "that the answer of the other silo often comes too late, and another one is asked", "that a silo which is ill itself waits longer"]
+  missing: ["the limit of ten probing peers in clusters of more than eleven silos", "retries through another silo when the intermediary responds too late, as it often does", "longer timeouts on a silo that is unhealthy itself"]
   parameters:
     ProbeTimeout: { is: 5s, unit: s }
     NumMissedProbesLimit: { is: "3" }
@@ -329,15 +329,15 @@ patroni:
     - https://github.com/patroni/patroni/blob/v4.1.4/patroni/config.py#L305
     - https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
   noticed: 30s
-  documented: "ttl 30, the time before the automatic failover begins"
+  documented: "ttl 30, the time before automatic failover starts"
   decides:
-    - what: "the leader renews its lease once in each loop"
+    - what: "the leader renews its lease once per loop"
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/dcs/etcd3.py#L818]
-    - what: "the others watch its key, and act as soon as it is gone"
+    - what: "the other members watch the leader key and act as soon as it disappears"
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/dcs/etcd3.py#L572]
-    - what: "loop_wait and retry_timeout are made smaller if they do not fit into ttl"
+    - what: "loop_wait and retry_timeout are reduced if they do not fit into ttl"
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/config.py#L305]
-  missing: ["that a replica takes 1 s to 1.5 s until it accepts writes", "that PostgreSQL is restarted for up to 300 s if only that has failed", "that only the holder of the lock accepts writes: here every member answers its clients"]
+  missing: ["the 1 s to 1.5 s that a promoted replica needs before it accepts writes", "attempts to restart PostgreSQL for up to 300 s if only PostgreSQL has failed", "the rule that only the lock holder accepts writes (here, every member serves its clients)"]
   parameters:
     ttl: { is: 30s, unit: s }
     loop_wait: { is: 10s, unit: s }
@@ -353,13 +353,13 @@ pekko:
   noticed: 5562ms
   documented: "around 5.5 seconds with default settings"
   decides:
-    - what: "a member asks the others every second"
+    - what: "a member probes the others every second"
       lines: [https://github.com/apache/pekko/blob/v1.7.0/cluster/src/main/resources/reference.conf#L192, https://github.com/apache/pekko/blob/v1.7.0/cluster/src/main/scala/org/apache/pekko/cluster/ClusterHeartbeat.scala#L363]
-    - what: "phi 8 is reached 4.52 s after the last answer"
+    - what: "phi reaches 8 at 4.52 s after the last response"
       lines: [https://github.com/apache/pekko/blob/v1.7.0/remote/src/main/scala/org/apache/pekko/remote/PhiAccrualFailureDetector.scala#L196]
-    - what: "it is looked at every second"
+    - what: "phi is checked every second"
       lines: [https://github.com/apache/pekko/blob/v1.7.0/cluster/src/main/scala/org/apache/pekko/cluster/ClusterDaemon.scala#L1540]
-  missing: ["that each of more than ten members is watched by nine others"]
+  missing: ["the limit of nine watchers per member in clusters of more than ten"]
   parameters:
     heartbeat-interval: { is: 1s, unit: ms }
     threshold: { is: "8" }
@@ -371,22 +371,22 @@ pekko:
     members: { noQuorum: { reaction: exit, silence: = 5s + stable-after }, returns: as-new, restart: 10m }
     leadership: { kind: fixed, placement: with-majority }
 rabbitmq:
-  about: nodes of RabbitMQ, which tick each other as all nodes of Erlang do
+  about: RabbitMQ nodes, which exchange Erlang net ticks
   version: "4.2.9"
   sources:
     - https://github.com/erlang/otp/blob/OTP-27.3.4.1/lib/kernel/src/dist_util.erl#L1157
     - https://github.com/rabbitmq/rabbitmq-server/blob/v4.2.9/deps/rabbit/priv/schema/rabbit.schema#L2195
     - https://www.rabbitmq.com/docs/nettick
   noticed: 75s
-  documented: "net_ticktime 60 s, and up to a quarter more"
+  documented: "net_ticktime 60 s, plus up to a quarter of that"
   decides:
-    - what: "a node looks at each connection every quarter of the tick time"
+    - what: "a node checks each connection four times per tick time"
       lines: [https://github.com/erlang/otp/blob/OTP-27.3.4.1/lib/kernel/src/net_kernel.erl#L1006]
-    - what: "four looks without a byte, and the other is down; a pause of its own counts as one look"
+    - what: "a peer is down after four checks with no data received; a local pause counts as one check"
       lines: [https://github.com/erlang/otp/blob/OTP-27.3.4.1/lib/kernel/src/dist_util.erl#L1157]
     - what: "the tick time is 60 s by default"
       lines: [https://github.com/rabbitmq/rabbitmq-server/blob/v4.2.9/deps/rabbit/docs/rabbitmq.conf.example#L874]
-  missing: ["quorum queues, whose leaders are elected", "that each side of a network partition has its own view: the run shows that of the node called coordinator"]
+  missing: ["quorum queues, whose leaders are elected", "separate views on each side of a network split (the run shows the view of the node named coordinator)"]
   parameters:
     net_ticktime: { is: 60s, unit: s }
     net_tickintensity: { is: "4" }
@@ -397,25 +397,25 @@ rabbitmq:
     suspicion: { healing: by-heartbeat }
     quorum: ungated
 redis-sentinel:
-  about: masters of Redis, which sentinels ask each second; the partitions are the sentinels as well
+  about: Redis masters, which sentinels probe every second; the shards also act as the sentinels
   version: "7.4.1"
   sources:
     - https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L4519
     - https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
   noticed: 31250ms
-  documented: "down-after-milliseconds 30000, from the first PING without an answer on"
+  documented: "down-after-milliseconds 30000, counted from the first unanswered PING"
   decides:
-    - what: "a master is asked each second, or as often as the time-out if that is shorter"
+    - what: "a master is probed every second, or once per timeout if that is shorter"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L3134]
-    - what: "it is down when the first question without an answer is older than the time-out"
+    - what: "a master is down when the oldest unanswered probe is older than the timeout"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L4519]
-    - what: "after the end of a connection it is asked at once"
+    - what: "a master is probed immediately after its connection closes"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L2428]
-    - what: "all that is looked at every 52 ms to 100 ms"
+    - what: "these conditions are checked every 52 ms to 100 ms"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L5462]
-    - what: "a sentinel that finds it down asks the others at once, and sees at its next look whether a quorum agrees"
+    - what: "a sentinel that finds a master down asks the others immediately, and sees at its next check whether a quorum agrees"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L4693, https://github.com/redis/redis/blob/7.4.1/src/sentinel.c#L4595]
-  missing: ["that sentinels have nodes of their own", "that a failed attempt is repeated only after twice failover-timeout"]
+  missing: ["separate nodes for sentinels", "the wait of twice failover-timeout before a failed attempt is retried"]
   parameters:
     down-after-milliseconds: { is: 30s, unit: ms, or: [downAfter] }
     quorum: { is: "2", or: [monitor] }
@@ -434,23 +434,23 @@ redis-sentinel:
     leadership: { kind: fixed, placement: with-majority }
     recovery: { agreement: majority, requeueEscalated: true }
 redis-cluster:
-  about: masters of Redis Cluster, of which most have to miss another before a replica takes over
+  about: Redis Cluster masters, a majority of which must report a master as failed before its replica takes over
   version: "7.4.1"
   sources:
     - https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L4646
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
   noticed: 22500ms
-  documented: "cluster-node-timeout 15 s: a node is asked again after half of it, has all of it to answer, and has failed when a majority said so within twice that"
+  documented: "cluster-node-timeout 15 s: a node is probed again after half the timeout, has the full timeout to respond, and has failed when a majority reports it within twice the timeout"
   decides:
-    - what: "a node is asked when its last answer is older than half of the time-out"
+    - what: "a node is probed when its last response is older than half the timeout"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L4728]
-    - what: "each second one more is asked, the one of five random nodes whose answer is oldest"
+    - what: "every second, one more node is probed: of five random nodes, the one with the oldest response"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L4646]
-    - what: "it has failed when a majority of the masters has missed its answer for the whole time-out"
+    - what: "a node has failed when a majority of the masters has had no response for the full timeout"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L4760, https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L1858]
-    - what: "masters tell each other whom they miss with the questions and answers that go to and fro anyway"
+    - what: "masters piggyback failure reports on their regular probes and responses"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L3608]
-  missing: ["that members learn from others when a node last answered", "that the replica which takes over is elected, 0.5 s to 1.1 s later: recovery.strategy can say it"]
+  missing: ["gossip about when a node last responded", "the election of the replica that takes over, 0.5 s to 1.1 s later (recovery.strategy can model it)"]
   parameters:
     cluster-node-timeout: { is: 15s, unit: ms, or: [nodeTimeout] }
   protocol:
@@ -467,23 +467,23 @@ redis-cluster:
     members: { noQuorum: { reaction: refuse-all, silence: = cluster-node-timeout }, returns: { kind: on-probation, well: = cluster-node-timeout at most 5s at least 500ms } }
     leadership: { kind: fixed, placement: with-majority }
 zookeeper-sessions:
-  about: clients of Apache ZooKeeper, whose sessions end when they are silent
+  about: Apache ZooKeeper clients, whose sessions expire when they are silent
   version: "3.9.5"
   sources:
     - https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ExpiryQueue.java#L53
     - https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java#L1263
   noticed: 12500ms
-  documented: "the time-out that the client asks for, from 2 to 20 ticks, rounded up to a tick"
+  documented: "the timeout that the client requests, limited to between 2 and 20 ticks and rounded up to a tick"
   decides:
-    - what: "an idle client gives a sign of life after a third of its time-out, after 10 s at the latest"
+    - what: "an idle client sends a ping after a third of its timeout, or after at most 10 s"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java#L422, https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java#L1263]
-    - what: "a session ends with a tick of the leader"
+    - what: "sessions expire on the leader's ticks"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ExpiryQueue.java#L54]
     - what: "the server grants a timeout between minSessionTimeout and maxSessionTimeout, by default 2 and 20 ticks"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServer.java#L1394]
-    - what: "followers tell the leader of their clients every half tick"
+    - what: "followers report their clients to the leader every half tick"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java#L778]
-  missing: ["that the leader hears of its own clients at once"]
+  missing: ["the leader hearing from its own clients immediately"]
   parameters:
     sessionTimeout: { is: 10s, unit: ms }
     tickTime: { is: 2s, unit: ms }

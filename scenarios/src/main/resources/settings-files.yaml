@@ -1,4 +1,4 @@
-# Where the parameters of each preset are in the files of its system. The record FileLayout explains the keys.
+# Where each preset's parameters are in its system's configuration files. The record FileLayout documents the keys.
 cassandra:
   format: yaml
   typical: [cluster_name, num_tokens, seed_provider, partitioner, endpoint_snitch, listen_address, commitlog_, cassandra, jvm_, max_heap_size, xms, xmx, xss]

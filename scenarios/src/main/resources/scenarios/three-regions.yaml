@@ -1,9 +1,9 @@
-# Twelve partitions in three regions of one cloud lose two of them. The round-trip times are IBM Cloud's
-# monthly averages for 27 July to 25 August 2024, as published in its VPC documentation; inside a region
-# they are of the order of a millisecond.
+# Twelve shards run in three regions of one cloud, and two shards fail. The round-trip times are IBM Cloud's monthly
+# averages for 27 July to 25 August 2024, as published in its VPC documentation; within a region they are about a
+# millisecond.
 apiVersion: faultline/v2
 name: three-regions
-about: a sharded system across continents loses two partitions, finds out, and recovers them under load
+about: a system that spans continents loses two shards, detects the failures and recovers the shards under load
 seed: 42
 params: { heartbeat: 500ms, suspect: 2s, failure: 5s }
 topology:

@@ -1,8 +1,9 @@
-# Each of nine nodes works for a hundred hours on average, and is down for one. How often a majority is down at once is no
-# question for single runs: faultline estimate chaos/nine-lives
+# Each of nine nodes runs for 100 hours on average and is then down for one hour. A majority is down at once too rarely
+# to observe in single runs, so estimate the probability:
+#   faultline estimate chaos/nine-lives
 apiVersion: faultline/v2
 name: nine-lives
-about: nine machines crash independently for a month; a majority is hardly ever down at once
+about: nine nodes crash independently for a month; a majority is rarely down at once
 topology: { partitions: 9 }
 phases: { chaos: 720h }
 faults:

@@ -1,9 +1,9 @@
-# The yardstick of how fast seeds are searched: ten virtual minutes of heartbeats and barriers, and one crash of a node
-# that chance chooses, at a time that chance chooses.
-#     ./faultline search chaos/random-crash --seeds 1..4000 --jobs 1
+# The benchmark for search speed: ten virtual minutes of heartbeats and barriers, and one crash of a random node at a
+# random time.
+#   ./faultline search chaos/random-crash --seeds 1..4000 --jobs 1
 apiVersion: faultline/v2
 name: random-crash
-about: one of twelve shards crashes at a random time, and comes back
+about: one of twelve shards crashes at a random time and comes back
 topology:
   partitions: 12
   network: { latency: 1ms, jitter: exponential(mean=1ms) }

@@ -1,5 +1,6 @@
-# A place to start a search from: nothing is planned, the seed draws what goes wrong. Whatever of this a plan can bring
-# about is found by ./faultline search chaos/twelve-partitions --seeds 1..1000
+# A starting point for a search. No fault is scripted: each seed generates its own. To find the failures that they
+# cause:
+#   ./faultline search chaos/twelve-partitions --seeds 1..1000
 apiVersion: faultline/v2
 name: twelve-partitions
 about: random crashes, network splits and delays; with some seeds, failed shards are never recovered

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: heartbeats
-about: members send heartbeats to all others, and one that lies hides a crash
+about: members send heartbeats to all others, and one lying member hides a crash
 topology: { partitions: 30, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: views
-about: members agree on who belongs to them, and the same lie hides nothing
+about: members agree on a membership view, so a lying member cannot hide a crash
 topology: { partitions: 30, network: { latency: 1ms..5ms } }
 protocol:
   detector: { kind: views, tolerance: 2, round: 500ms, misses: 2, rebuttal: 6, check: 2 }

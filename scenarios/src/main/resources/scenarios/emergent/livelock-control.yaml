@@ -1,8 +1,8 @@
-# emergent/recovery-livelock with one knob turned: four heirs instead of one. Each bears a quarter of P2's entities and
-# clients besides its own, sends its share back in a quarter of the time, and so nobody is silent for long.
+# emergent/recovery-livelock with one change: four shards take over instead of one. Each takes a quarter of P2's
+# entities and clients in addition to its own and returns them in a quarter of the time, so no shard is silent for long.
 apiVersion: faultline/v2
 name: livelock-control
-about: the data of a crashed shard are spread over all others, so none is overloaded
+about: the data of a crashed shard is spread over all other shards, so none is overloaded
 params: { spread: 4 }
 topology:
   partitions: 5

@@ -1,19 +1,18 @@
-# One crash, and nothing else is planned. The loop, all of it the system's own doing:
+# The only injected fault is one crash. The system itself causes the cascade:
 #
-# 1. P2 is silent for 2 s and fails. Operations are paused, its entities go to the survivors over the network
-#    (1.1 s) and come back to the restarted P2 (2.1 s). That recovery succeeds.
-# 2. Whoever is refused in these 3.4 s asks again every 100 ms, those of P2 with whoever holds its entities. So
-#    within 100 ms of the end of the pause all of them are there at once.
-# 3. The nodes are 85% busy (34/s · 25 ms): what came in 3.4 s is 2.9 s of work, in the one queue of the node.
-# 4. Heartbeats wait in the same queue, behind it. Nobody hears of the node for 2.9 s, but 2 s make a failure.
-# 5. This happens to every survivor at the same time, so there is no quorum for recovering them, and though all
-#    of them are up they are left to an operator.
+# 1. P2 is silent for 2 s and is declared failed. Operations are paused while its entities move over the network to the
+#    survivors (1.1 s) and back to the restarted P2 (2.1 s). This recovery succeeds.
+# 2. Clients that are refused during these 3.4 s retry every 100 ms; P2's clients retry with the shard that holds its
+#    entities. All retries therefore arrive within 100 ms of the end of the pause.
+# 3. The nodes are 85% busy (34/s · 25 ms), so the requests of 3.4 s add 2.9 s of work to each node's only queue.
+# 4. Heartbeats wait behind that work. The node is silent for 2.9 s, and the failure timeout is 2 s.
+# 5. This happens to all survivors at once, so there is no quorum to recover them. They are escalated to an operator
+#    although all are up.
 #
-# With spare capacity (overload-control), with clients that give up, or with transfers that cost nothing, the
-# same crash is recovered from and that is all.
+# There is no cascade with spare capacity (overload-control), with clients that give up, or with instant transfers.
 apiVersion: faultline/v2
 name: overload-cascade
-about: the recovery of one crashed shard overloads healthy ones, and these are declared failed, too
+about: recovering one crashed shard overloads the healthy shards, which are then declared failed too
 params: { service: 25ms }
 topology:
   partitions: 6
@@ -38,7 +37,7 @@ faults:
     crash: { partitions: [P2] }
 observe: { messages: false }
 expect:
-  breaks: [no-false-failure, no-premature-escalation] # everybody is up, but busy
+  breaks: [no-false-failure, no-premature-escalation] # all shards are up, but busy
   never: [recovery-failed]
   sometimes: [recovery-completed, partition-failed, quorum-lost, recovery-escalated]
   observed:

@@ -1,8 +1,8 @@
-# emergent/overload-cascade with spare capacity. Nodes are 17% busy instead of 85%, so what clients bring back after
-# the pause of 3.3 s is half a second of work, which no detector minds.
+# emergent/overload-cascade with spare capacity. Nodes are 17% busy instead of 85%, so the retries after the 3.3 s pause
+# amount to half a second of work, which the failure detector tolerates.
 apiVersion: faultline/v2
 name: overload-control
-about: the same crash with spare capacity; only the crashed shard fails
+about: a shard crashes in a cluster with spare capacity, and the failure does not spread
 params: { service: 5ms }
 topology:
   partitions: 6

@@ -1,20 +1,19 @@
-# One crash, and nothing else is planned. The loop, all of it the system's own doing:
+# The only injected fault is one crash. The system itself causes the livelock:
 #
-# 1. P2 fails. With a spread of 1 all its entities go to its neighbour P3, which has the replica, and its clients
-#    with them. Sending them back over P3's uplink takes 5 s, and operations are paused all that time.
-# 2. Whoever is refused asks again every 20 ms, so at the end of the pause all are there at once: at P3 those of
-#    two partitions, 3.7 s of work, at the others those of one, 1.9 s.
-# 3. Heartbeats wait behind that work. Silence of 1.9 s, and up to 600 ms before it, is not suspicious yet; that of
-#    P3 is a failure (3.3 s) although P3 is up. The recovery of P2 has succeeded meanwhile.
-# 4. Now P3 is recovered, by way of P4. Go on with 1.
+# 1. P2 fails. With a spread of 1, all its entities and clients move to its neighbour P3, which has the replica. Sending
+#    the entities back over P3's uplink takes 5 s, and operations are paused throughout.
+# 2. Refused clients retry every 20 ms, so all retries arrive together when the pause ends. P3 gets the requests of two
+#    shards (3.7 s of work); every other shard gets only its own (1.9 s).
+# 3. Heartbeats wait behind that work. A silence of 1.9 s, plus up to 600 ms before it, raises no suspicion. P3 exceeds
+#    the failure timeout (3.3 s) although it is up. Meanwhile P2 has recovered.
+# 4. P3 is now recovered through P4, and the cycle repeats from step 1.
 #
-# There is always a quorum, every attempt succeeds, and after any number of them one partition has just failed or is
-# about to. It ends only if a heartbeat happens to slip into the middle of the burst; a run of 20 gets that lucky
-# now and then. With a larger spread (livelock-control), with clients that give up, or with transfers that cost
-# nothing, the first recovery is the last.
+# There is always a quorum and every attempt succeeds, yet some shard has always just failed or is about to. The cycle
+# ends only if a heartbeat happens to land in the middle of the burst, which occasionally happens in 20 runs. With a
+# larger spread (livelock-control), clients that give up, or instant transfers, there is only one recovery.
 apiVersion: faultline/v2
 name: recovery-livelock
-about: each recovery overloads the shard that helped, which fails next, for ever
+about: each recovery overloads the shard that helped, which fails next, in an endless cycle
 params: { spread: 1 }
 topology:
   partitions: 5
@@ -40,7 +39,7 @@ faults:
     crash: { partitions: [P2] }
 observe: { messages: false }
 expect:
-  breaks: [no-false-failure] # whoever fails is up, but busy
+  breaks: [no-false-failure] # the shards that are declared failed are up, but busy
   never: [recovery-failed, recovery-escalated, quorum-lost]
   sometimes: [recovery-completed, partition-failed, "recovery-livelock{spinning}"]
   observed:

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: all-wait-for-one-fixed
-about: one of thirty shards fails over, and the others go on
+about: one of thirty shards fails over while the others keep serving
 topology: { partitions: 30, buckets: { count: 30, replicas: 1 } }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }

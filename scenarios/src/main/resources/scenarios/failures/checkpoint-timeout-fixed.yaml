@@ -1,7 +1,7 @@
 # failures/checkpoint-timeout with a timeout that allows for a slow disk.
 apiVersion: faultline/v2
 name: checkpoint-timeout-fixed
-about: checkpoints on a slow disk take longer, and are completed
+about: checkpoints take longer on a slow disk, but complete before the timeout
 topology: { partitions: 4, network: { latency: 1ms..5ms } }
 protocol:
   recovery:

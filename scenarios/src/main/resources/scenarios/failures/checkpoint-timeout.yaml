@@ -1,7 +1,7 @@
 # On the slow disk a checkpoint takes 30 s. Each one times out, and each timeout restarts the job.
 apiVersion: faultline/v2
 name: checkpoint-timeout
-about: a slow disk makes every checkpoint time out, so a job repeats the same minute for ever
+about: a slow disk makes every checkpoint time out, so a job repeats the same minute forever
 topology: { partitions: 4, network: { latency: 1ms..5ms } }
 protocol:
   recovery:

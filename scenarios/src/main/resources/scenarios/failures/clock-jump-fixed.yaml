@@ -1,7 +1,7 @@
-# failures/clock-jump with time-outs that are longer than the jump.
+# failures/clock-jump with timeouts that are longer than the jump.
 apiVersion: faultline/v2
 name: clock-jump-fixed
-about: the time-out is longer than the step of the clock, so no shard is suspected
+about: the timeout is longer than the clock jump, so no shard is suspected
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,9 +1,9 @@
-# The coordinator's clock is set forward by eight seconds, as when a virtual machine is resumed and its time
-# corrected. To whoever measures silence by that clock, everybody has been silent for eight seconds: all are failed
-# in one instant, there is no quorum left to recover any of them, and the coordinator believes so for good.
+# The coordinator's clock jumps forward by eight seconds, as when a virtual machine is resumed and its time is
+# corrected. By that clock, every shard has been silent for eight seconds. All are declared failed at once, no quorum is
+# left to recover them, and the coordinator's view stays wrong permanently.
 apiVersion: faultline/v2
 name: clock-jump
-about: the clock of the failure detector is set forward, and all healthy shards are declared failed
+about: the failure detector's clock jumps forward, and all healthy shards are declared failed
 topology:
   partitions: 12
   startJitter: 0ms..400ms

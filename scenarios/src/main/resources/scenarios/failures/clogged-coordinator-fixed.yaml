@@ -1,7 +1,7 @@
-# failures/clogged-coordinator with a time-out that is longer than the clog.
+# failures/clogged-coordinator with a timeout that is longer than the clog.
 apiVersion: faultline/v2
 name: clogged-coordinator-fixed
-about: the time-out is longer than the port is clogged, so no shard is declared failed
+about: the timeout outlasts a clogged switch port, so no shard is declared failed
 topology:
   partitions: 12
   startJitter: 0ms..400ms

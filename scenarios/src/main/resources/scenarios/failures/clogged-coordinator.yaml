@@ -1,6 +1,6 @@
-# Heartbeats to the coordinator pile up for seven seconds in one queue of a switch port and then come all at once;
-# clogged links are an invention of FoundationDB's simulator. Nobody has failed, all other messages pass, and
-# everybody has been silent for longer than was thought possible.
+# Heartbeats to the coordinator queue up at a switch port for seven seconds and then arrive all at once (the idea of
+# clogged links comes from FoundationDB's simulator). No node has failed and all other messages get through, but every
+# shard exceeds the timeout.
 apiVersion: faultline/v2
 name: clogged-coordinator
 about: a clogged switch port delays all heartbeats, and every healthy shard is declared failed

@@ -1,7 +1,7 @@
-# failures/coordinator-pause with a time-out that is longer than the pause.
+# failures/coordinator-pause with a timeout that is longer than the pause.
 apiVersion: faultline/v2
 name: coordinator-pause-fixed
-about: the time-out is longer than the garbage collection, so no shard is declared failed
+about: the timeout is longer than the garbage collection pause, so no shard is declared failed
 topology:
   partitions: 12
   startJitter: 0ms..400ms

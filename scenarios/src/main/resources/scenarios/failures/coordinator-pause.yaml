@@ -1,11 +1,10 @@
-# The coordinator stops for eight seconds, as for a full garbage collection. When it goes on, its first check is
-# older than the heartbeats that wait behind it, and finds everybody silent: it was away itself, and has all others
-# failed, some of whom it leaves to an operator for want of a quorum. Lifeguard therefore has a member doubt itself
-# first (Dadgar, Phillips and Currey, DSN-W 2018); here, the time-out may be longer than the pauses that are to be
-# expected.
+# The coordinator pauses for eight seconds, as in a full garbage collection. When it resumes, its overdue check runs
+# before the queued heartbeats are processed and finds every shard silent. It declares all shards failed and, lacking a
+# quorum, escalates some to an operator. For this reason, a Lifeguard member doubts its own health first (Dadgar,
+# Phillips and Currey, DSN-W 2018). The fix here is a timeout that is longer than the expected pauses.
 apiVersion: faultline/v2
 name: coordinator-pause
-about: after a garbage collection of the coordinator, all healthy shards are declared failed
+about: the coordinator pauses for garbage collection and then declares all healthy shards failed
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,7 +1,7 @@
 # failures/costly-prediction with a better predictor.
 apiVersion: faultline/v2
 name: costly-prediction-fixed
-about: four of five predicted failures are right, and moving nodes costs fewer requests than the crashes would
+about: four in five failure predictions are correct, and moving nodes costs fewer requests than the crashes would
 topology: { partitions: 5 }
 protocol:
   detector: { kind: heartbeat-timeout }

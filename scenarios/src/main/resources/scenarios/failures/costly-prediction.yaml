@@ -1,9 +1,9 @@
-# A machine crashes once a minute. Each crash is foreseen, but nine of ten alarms are false. A node that leaves its machine
-# refuses all for two seconds, so the false alarms cost more than the crashes, which are over after five. Without any
-# foresight (protocol.prediction.recall=0%) fewer requests fail.
+# A machine crashes once a minute. Every crash is predicted, but nine in ten alarms are false. A node refuses all
+# requests for two seconds while it moves to another machine, so the false alarms cost more than the crashes, which last
+# five seconds. Fewer requests fail without prediction (protocol.prediction.recall=0%).
 apiVersion: faultline/v2
 name: costly-prediction
-about: nine of ten predicted failures are false alarms, and moving nodes costs more requests than the crashes would
+about: nine in ten failure predictions are false alarms, and moving nodes costs more requests than the crashes would
 topology: { partitions: 5 }
 protocol:
   detector: { kind: heartbeat-timeout }

@@ -1,7 +1,7 @@
 # failures/deaf-watcher with two accusers instead of one.
 apiVersion: faultline/v2
 name: deaf-watcher-fixed
-about: two reports are needed to declare a shard failed, so the deaf node does no harm
+about: declaring a shard failed requires two reports, so a node that receives no heartbeats does no harm
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,6 +1,6 @@
-# All watch all, and one accuser is enough. When n3 hears nobody any more, it accuses everybody, and is believed:
-# the one sick node has eleven healthy ones failed. Members that are slow themselves and call others dead are what
-# Lifeguard was made for (Dadgar, Phillips and Currey, DSN-W 2018).
+# Every node watches every other, and one accuser is enough. When n3 stops receiving messages, it accuses all the
+# others, so one faulty node gets eleven healthy ones declared failed. Lifeguard was designed for slow members that
+# declare others dead (Dadgar, Phillips and Currey, DSN-W 2018).
 apiVersion: faultline/v2
 name: deaf-watcher
 about: a node that receives no heartbeats reports all others as failed, and one report is enough

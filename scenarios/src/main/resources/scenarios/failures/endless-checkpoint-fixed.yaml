@@ -1,7 +1,7 @@
-# failures/endless-checkpoint with checkpoints that hold what has changed only.
+# failures/endless-checkpoint with incremental checkpoints.
 apiVersion: faultline/v2
 name: endless-checkpoint-fixed
-about: incremental checkpoints are written before the next crash, so little is lost
+about: incremental checkpoints complete before the next crash, so little work is lost
 topology: { partitions: 3, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

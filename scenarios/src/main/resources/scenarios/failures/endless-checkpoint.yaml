@@ -1,7 +1,7 @@
-# A checkpoint takes 200 s to write, and the node never stays up for that long after it has read the last one.
+# Writing a checkpoint takes 200 s, and the node never stays up that long after restoring the previous one.
 apiVersion: faultline/v2
 name: endless-checkpoint
-about: checkpoints take longer than a node lives, so each crash loses everything since the first one
+about: the node crashes before each checkpoint completes, so every crash loses all work since the first checkpoint
 topology: { partitions: 3, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

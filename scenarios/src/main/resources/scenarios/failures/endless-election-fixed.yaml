@@ -1,7 +1,7 @@
-# failures/endless-election, but a member asks first if it would be elected, and votes for no other while it hears a leader.
+# failures/endless-election with pre-vote and leader stickiness.
 apiVersion: faultline/v2
 name: endless-election-fixed
-about: members that hear a leader vote for no other, so the leader stays although a link is cut
+about: members refuse to vote while they hear from a leader, so a cut link does not change the leader
 topology:
   partitions: 3
   network: { latency: 1ms..5ms }

@@ -1,11 +1,11 @@
-# One link of three is cut. Whoever does not hear the leader wants to lead itself, and the member in the middle votes for
-# it; then the other one does not hear the leader. So the lead goes to and fro for ever, although a majority is up. This
-# is how a switch that failed in part took a cluster of etcd at Cloudflare down for hours in November 2020. What helps
-# is to ask first, and not to vote against a leader who is there (Jensen, Howard and Mortier, Examining Raft's behaviour
-# during partial network failures, HAOC 2021).
+# One of three links is cut. The member that cannot hear the leader starts an election, and the member in the middle
+# votes for it. Now the former leader cannot hear the new one. Leadership alternates forever although a majority is up.
+# This is how a partial switch failure took down an etcd cluster at Cloudflare for hours in November 2020. Pre-vote and
+# leader stickiness prevent it (Jensen, Howard and Mortier, Examining Raft's behaviour during partial network failures,
+# HAOC 2021).
 apiVersion: faultline/v2
 name: endless-election
-about: one of three links is cut, and its two ends replace each other as leader for ever
+about: one of three links is cut, and the members at its ends depose each other as leader forever
 topology:
   partitions: 3
   network: { latency: 1ms..5ms }

@@ -1,7 +1,7 @@
-# failures/endless-trial with circuit breakers that close after three answers.
+# failures/endless-trial with circuit breakers that close after three responses.
 apiVersion: faultline/v2
 name: endless-trial-fixed
-about: three successful trials close a circuit breaker, so clients return after the pause
+about: three successful trial requests close a circuit breaker, so clients return after a pause
 topology: { partitions: 2, network: { latency: 1ms, loss: 2% } }
 workload:
   rate: 80/s

@@ -1,9 +1,9 @@
-# One message in fifty is lost, which costs little: a client that has no answer asks again. Then both shards stand still
-# for three seconds, and the circuit breakers of their clients open. To close, they want two hundred answers in a row, and
-# one request in twenty-five fails. So they open again and again.
+# One message in fifty is lost, which costs little because clients retry. Then both shards pause for three seconds, and
+# their clients' circuit breakers open. Closing a breaker requires 200 consecutive responses, but one request in 25
+# fails, so the breakers keep reopening.
 apiVersion: faultline/v2
 name: endless-trial
-about: after a pause of 3 s, circuit breakers stay open for good, since they ask for 200 successful trials
+about: after a 3 s pause, circuit breakers never close because they require 200 successful trial requests
 topology: { partitions: 2, network: { latency: 1ms, loss: 2% } }
 workload:
   rate: 80/s

@@ -1,7 +1,7 @@
-# failures/flapping-node with a detector and a monitor that wait before they change their minds.
+# failures/flapping-node with hysteresis in the failure detector and the monitor.
 apiVersion: faultline/v2
 name: flapping-node-fixed
-about: a longer time-out and alerts after four polls ignore a few lost heartbeats
+about: a longer timeout and alerts that require four polls tolerate a few lost heartbeats
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,10 +1,10 @@
-# A lossy network: three messages in ten are lost, as on an overloaded switch. A detector that calls 1.2 s of
-# silence suspicious changes its mind about everybody for ever, also after the one node that really came and went is
-# back, and every alert comes and goes with it. One that waits for several heartbeats, and alerts that want several
-# polls in a row, keep calm: hysteresis. hashicorp/consul#1212 is such flapping.
+# The network loses three messages in ten, as an overloaded switch might. A detector that suspects a node after 1.2 s of
+# silence keeps changing its view of every node, even after the one node that really flapped is back, and the alerts
+# flap with it. Hysteresis prevents this: the detector waits for several heartbeats, and alerts require several
+# consecutive polls. hashicorp/consul#1212 reports such flapping.
 apiVersion: faultline/v2
 name: flapping-node
-about: a few lost heartbeats raise false suspicions and alerts again and again
+about: a few lost heartbeats repeatedly raise false suspicions and alerts
 topology:
   partitions: 12
   startJitter: 0ms..400ms

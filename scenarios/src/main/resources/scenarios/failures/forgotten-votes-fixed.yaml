@@ -1,7 +1,7 @@
-# failures/forgotten-votes with members that wait for their disks.
+# failures/forgotten-votes with members that wait for fsync.
 apiVersion: faultline/v2
 name: forgotten-votes-fixed
-about: votes are on disk before they are sent, so a power cut leaves one leader in each term
+about: votes are written to disk before they are sent, so each term has one leader despite a power failure
 topology:
   partitions: 5
   network: { latency: 1ms }

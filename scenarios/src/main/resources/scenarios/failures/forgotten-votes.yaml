@@ -1,8 +1,8 @@
-# etcd with --unsafe-no-fsync, which spares elections where flushes are slow now and then, as long as members do not lose
-# power at the same time: https://github.com/etcd-io/etcd/pull/12751
+# etcd with --unsafe-no-fsync. The option avoids elections when fsync is occasionally slow, and is safe only as long as
+# members do not lose power at the same time: https://github.com/etcd-io/etcd/pull/12751
 apiVersion: faultline/v2
 name: forgotten-votes
-about: members forget votes that were not on disk in a power cut, and one term gets two leaders
+about: a power failure erases votes that were not yet on disk, and one term gets two leaders
 topology:
   partitions: 5
   network: { latency: 1ms }

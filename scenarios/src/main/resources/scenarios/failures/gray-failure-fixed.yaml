@@ -1,7 +1,7 @@
-# failures/gray-failure, but all watch all, and one witness is none.
+# failures/gray-failure, but every node watches every other, and one accuser is not enough.
 apiVersion: faultline/v2
 name: gray-failure-fixed
-about: two other nodes have to miss a node before it fails, and they hear it
+about: declaring a node failed requires two accusers, so a node that most others still hear stays healthy
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,9 +1,9 @@
-# Two links lose heartbeats, in one direction, and nothing else: n3 works, and everybody but the coordinator and n4
-# can tell. This is a gray failure, where observers differ in what they see (Huang et al., Gray Failure, HotOS
-# 2017). After each recovery the silence begins anew.
+# Two links lose only heartbeats, and only in one direction. n3 works, and every node except the coordinator and n4 can
+# see that. This is a gray failure: observers disagree about a node's health (Huang et al., Gray Failure, HotOS 2017).
+# After each recovery, n3 appears silent again.
 apiVersion: faultline/v2
 name: gray-failure
-about: only the coordinator does not hear one healthy node, which is failed and recovered again and again
+about: the coordinator cannot hear one healthy node, which is repeatedly declared failed and recovered
 topology:
   partitions: 12
   startJitter: 0ms..400ms

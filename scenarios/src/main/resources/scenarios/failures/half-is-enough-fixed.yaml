@@ -1,7 +1,7 @@
-# failures/half-is-enough, but more than half must be left.
+# failures/half-is-enough, but more than half of the peers must remain.
 apiVersion: faultline/v2
 name: half-is-enough-fixed
-about: more than half of the peers are needed, so neither half of a split network goes on alone
+about: more than half of the peers are required, so neither half of a split network continues alone
 topology: { partitions: 4, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   peers: { strictMajority: true }

@@ -1,9 +1,9 @@
-# Each peer compares how many others are missing with half of all, rounded down. Of four peers two may be missing, so both
-# halves of a split network go on without the other (the rule of
-# partition_recovery.rs in github.com/happybigmtn/bitchat-rust).
+# Each peer compares the number of missing peers with half of the total, rounded down. Two of four peers may be missing,
+# so both halves of a split network continue independently (the rule in partition_recovery.rs of
+# github.com/happybigmtn/bitchat-rust).
 apiVersion: faultline/v2
 name: half-is-enough
-about: both halves of a split network go on as the majority, since half of the peers are enough
+about: both halves of a split network continue as the majority, because half of the peers are enough
 topology: { partitions: 4, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   peers: {}

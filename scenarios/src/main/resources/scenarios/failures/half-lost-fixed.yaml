@@ -1,7 +1,7 @@
-# failures/half-lost with one partition more: seven of thirteen are a majority.
+# failures/half-lost with one more shard: seven of thirteen are a majority.
 apiVersion: faultline/v2
 name: half-lost-fixed
-about: six of thirteen shards crash; seven are a majority, and all are recovered
+about: six of thirteen shards crash; the other seven are a majority, so all are recovered
 topology:
   partitions: 13
   startJitter: 0ms..400ms

@@ -1,9 +1,9 @@
-# Six of twelve partitions lose power for good. A strict majority of twelve is seven, so the six that are left may
-# not begin a recovery, and nobody else will. An even number of members survives no more failures than the odd
-# number below it, as the FAQ of etcd says: the twelfth machine was paid for and protects from nothing.
+# Six of twelve shards lose power permanently. A strict majority of twelve is seven, so the remaining six cannot start a
+# recovery. As the etcd FAQ notes, an even number of members tolerates no more failures than the odd number below it:
+# the twelfth node adds cost but no protection.
 apiVersion: faultline/v2
 name: half-lost
-about: six of twelve shards crash; six are no majority, so nothing is recovered
+about: six of twelve shards crash; the other six are not a majority, so nothing is recovered
 topology:
   partitions: 12
   startJitter: 0ms..400ms

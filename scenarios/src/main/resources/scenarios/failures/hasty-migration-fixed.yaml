@@ -1,7 +1,7 @@
-# failures/hasty-migration in two-phase commit with presumed abort.
+# failures/hasty-migration using two-phase commit with presumed abort.
 apiVersion: faultline/v2
 name: hasty-migration-fixed
-about: shards hand buckets over in two-phase commit, and each keeps one owner
+about: shards hand over buckets with two-phase commit, so every bucket keeps exactly one owner
 topology:
   partitions: 12
   network: { latency: 1ms..20ms }

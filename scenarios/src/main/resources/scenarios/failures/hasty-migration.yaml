@@ -1,10 +1,10 @@
-# Partitions hand buckets over to each other. An owner lets go, sends the bucket, and takes it back if it hears nothing in
-# time. If the answer is lost, the bucket has two owners. If the bucket itself is lost and the owner crashes before it
-# could take it back, the bucket has none. In two-phase commit, an owner decides first and repeats its decision (Gray and
+# Shards hand buckets over to each other. The owner releases a bucket, sends it, and takes it back if no response
+# arrives in time. If the response is lost, the bucket has two owners. If the bucket is lost and the owner crashes
+# before taking it back, it has none. With two-phase commit, the owner decides first and resends its decision (Gray and
 # Lamport, Consensus on transaction commit, ACM TODS 2006).
 apiVersion: faultline/v2
 name: hasty-migration
-about: shards hand buckets over without waiting for an answer; some get two owners, others none
+about: shards hand over buckets without waiting for a response; some buckets get two owners, others none
 topology:
   partitions: 12
   network: { latency: 1ms..20ms }

@@ -1,10 +1,10 @@
-# Five nodes are upgraded one after the other. Each is down for eight seconds and fails, and when it is up again it
-# has yet to be recovered, which takes ten more. The next one is stopped all the same, and the one after that, until
-# only two of five are healthy. A StatefulSet of Kubernetes waits until a pod is running and ready before it updates the
-# next one, as its documentation says, for the same reason.
+# Five nodes are upgraded one at a time. Each is down for eight seconds and is declared failed; after the restart, its
+# recovery takes ten more. The upgrade stops the next nodes regardless, until only two of five are healthy. To avoid
+# this, a Kubernetes StatefulSet waits until a pod is running and ready before it updates the next one, as its
+# documentation describes.
 apiVersion: faultline/v2
 name: hasty-upgrade
-about: a rolling upgrade goes on before restarted nodes are ready, and the quorum is lost
+about: a rolling upgrade continues before restarted nodes are ready, and the quorum is lost
 params: { await: up }
 topology:
   partitions: 5

@@ -1,7 +1,7 @@
-# failures/hot-heir with eleven heirs instead of one.
+# failures/hot-heir with eleven shards taking over instead of one.
 apiVersion: faultline/v2
 name: hot-heir-fixed
-about: the data of five crashed shards are spread over all others, and each gets back what it had
+about: the data of five crashed shards is spread over all other shards, and each gets its own data back
 topology:
   partitions: 14
   network: { latency: 2ms }

@@ -1,11 +1,10 @@
-# Five nodes crash together, and the entities of all five go to one heir, who has the replicas. Each of those that
-# come back takes half of what the heir still has: the first one three shares, the last one a fifth of one. All are
-# healthy, nothing is under way, and the first ones are asked for more than they can do, for ever: what set it off
-# is gone, and the state that it left sustains itself, as Bronson et al. describe (Metastable Failures in
-# Distributed Systems, HotOS 2021).
+# Five nodes crash together, and all their entities move to the one shard that has the replicas. Each returning shard
+# takes half of what that shard still holds: the first gets three times its fair share, the last a fifth of it. All
+# shards are healthy and no recovery is running, but the first ones stay overloaded forever. The trigger is gone and the
+# state sustains itself, as Bronson et al. describe (Metastable Failures in Distributed Systems, HotOS 2021).
 apiVersion: faultline/v2
 name: hot-heir
-about: five recovered shards take unequal shares of the data, and the first are overloaded for good
+about: five recovered shards take back unequal amounts of data, and the first ones stay overloaded permanently
 topology:
   partitions: 14
   network: { latency: 2ms }

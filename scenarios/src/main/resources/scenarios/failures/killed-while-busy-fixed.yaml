@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: killed-while-busy-fixed
-about: health checks are answered beside requests, so a slow node is not killed
+about: health checks bypass the request queue, so a slow node is not killed
 topology: { partitions: 3, network: { latency: 1ms } }
 protocol:
   healthChecks: { path: beside, restart: 20s }

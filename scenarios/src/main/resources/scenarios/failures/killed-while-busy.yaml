@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: killed-while-busy
-about: the health check of a slow node waits behind its requests, so the node is killed again and again
+about: a slow node's health checks queue behind its requests, so the node is killed repeatedly
 topology: { partitions: 3, network: { latency: 1ms } }
 protocol:
   healthChecks: { path: queue, restart: 20s }

@@ -1,4 +1,4 @@
-# failures/load-transfer with eleven heirs instead of two.
+# failures/load-transfer with eleven shards taking over instead of two.
 apiVersion: faultline/v2
 name: load-transfer-fixed
 about: all shards share the data of a crashed one, and none is overloaded

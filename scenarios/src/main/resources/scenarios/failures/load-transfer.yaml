@@ -1,11 +1,10 @@
-# P2 crashes, and its entities go to two heirs, of which P3 has the replica and P4 has to take in five hundred at
-# 6 ms each. Heartbeats wait behind that work in the queue of P4's node, and after 2.5 s of silence it is failed,
-# too. The next one takes in what was meant for it, and so on round the ring, until there is no quorum. That
-# recovery keeps storage nodes from all other work is why Ceph can throttle it (osd_recovery_max_active,
-# osd_recovery_sleep).
+# P2 crashes, and its entities move to two shards: P3, which has the replica, and P4, which must ingest 500 entities at
+# 6 ms each. Heartbeats queue behind that work on P4's node, and after 2.5 s of silence P4 is declared failed too. The
+# next shard ingests what was meant for P4, and so on round the ring until the quorum is lost. Ceph can throttle
+# recovery (osd_recovery_max_active, osd_recovery_sleep) because it can starve storage nodes of time for other work.
 apiVersion: faultline/v2
 name: load-transfer
-about: the shard that takes over the data of a crashed one is overloaded and fails next, one after the other
+about: each shard that takes over the data of a failed shard is overloaded and fails in turn
 topology:
   partitions: 12
   startJitter: 0ms..400ms

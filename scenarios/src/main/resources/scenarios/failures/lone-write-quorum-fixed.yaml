@@ -1,7 +1,7 @@
-# failures/lone-write-quorum with reads of a quorum.
+# failures/lone-write-quorum with quorum reads.
 apiVersion: faultline/v2
 name: lone-write-quorum-fixed
-about: reads wait for two of three replicas, and return the last write
+about: reads wait for two of three replicas and return the latest write
 topology:
   partitions: 5
   network: { latency: 1ms..20ms }

@@ -1,9 +1,8 @@
-# Only if the replicas that answer a read and those that confirm a write are more than there are, at least one of the
-# former has the last write: R + W > N (Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums,
-# VLDB 2012).
+# A read is guaranteed to see the latest write only if the read and write quorums overlap: R + W > N (Bailis et al.,
+# Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012).
 apiVersion: faultline/v2
 name: lone-write-quorum
-about: writes reach two of three replicas, but reads ask one, and return old data
+about: writes reach two of three replicas, but reads query only one and return stale data
 topology:
   partitions: 5
   network: { latency: 1ms..20ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: nobody-looks-fixed
-about: the same crash with a failure detector; the shard is recovered
+about: a shard crashes in a system with a failure detector and is recovered
 topology: { partitions: 5 }
 protocol:
   detector: heartbeat-timeout

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: nobody-looks
-about: a shard crashes in a system without a failure detector, and is never recovered
+about: a shard crashes in a system without a failure detector and is never recovered
 topology: { partitions: 5 }
 protocol:
   recovery: { starts: crashed }

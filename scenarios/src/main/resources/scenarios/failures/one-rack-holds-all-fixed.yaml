@@ -1,7 +1,7 @@
 # failures/one-rack-holds-all with the copies of each bucket in two racks.
 apiVersion: faultline/v2
 name: one-rack-holds-all-fixed
-about: each replica is in another rack than its data, so a lost rack loses none
+about: the copies of each bucket are in different racks, so losing a rack loses no data
 topology:
   partitions: 12
   racks: 4

@@ -1,9 +1,9 @@
-# Copies that share a rack are lost together: HDFS and Elasticsearch can be told which machines do, and spread copies
-# over racks only if they are (Apache Hadoop documentation, "Rack Awareness"; Elasticsearch documentation, "Shard
-# allocation awareness").
+# Copies in the same rack are lost together. HDFS and Elasticsearch spread copies over racks only if they are told which
+# machines share one (Apache Hadoop documentation, "Rack Awareness"; Elasticsearch documentation, "Shard allocation
+# awareness").
 apiVersion: faultline/v2
 name: one-rack-holds-all
-about: a rack burns down that has both copies of some data, which are lost for good
+about: a rack that holds both copies of some data is destroyed, and the data is lost permanently
 topology:
   partitions: 12
   racks: 4

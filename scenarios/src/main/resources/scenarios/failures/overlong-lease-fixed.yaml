@@ -1,7 +1,7 @@
-# failures/overlong-lease, but the holder takes its lease to be over before the store does.
+# failures/overlong-lease, but the holder considers its lease expired before the store does.
 apiVersion: faultline/v2
 name: overlong-lease-fixed
-about: a leader that is cut off stops five seconds before its successor can begin
+about: an isolated leader steps down five seconds before its successor can start
 topology:
   partitions: 5
   network: { latency: 1ms..5ms }

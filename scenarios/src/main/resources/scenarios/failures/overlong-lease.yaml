@@ -1,11 +1,11 @@
-# The member leads that has the lease of a lock store. It is cut off, and stops when its lease is over, as it believes.
-# But it takes the lease to be valid for ten seconds longer than the store does, which has given it to another member by
-# then. For ten seconds there are two leaders, and the first one goes on to serve its clients. A holder has to stop before
-# the store gives the lease away (Gray and Cheriton, Leases: an efficient fault-tolerant mechanism for distributed file
-# cache consistency, SOSP 1989).
+# The leader is the member that holds a lease from a lock store. When it is cut off, it keeps leading until it considers
+# the lease expired. That is ten seconds later than the store, which has already granted the lease to another member.
+# For ten seconds there are two leaders, and the first keeps serving its clients. A holder must stop before the store
+# grants the lease again (Gray and Cheriton, Leases: an efficient fault-tolerant mechanism for distributed file cache
+# consistency, SOSP 1989).
 apiVersion: faultline/v2
 name: overlong-lease
-about: a leader that is cut off goes on to lead for ten seconds beside its successor
+about: an isolated leader keeps leading for ten seconds after its successor has started
 topology:
   partitions: 5
   network: { latency: 1ms..5ms }

@@ -1,7 +1,7 @@
-# failures/parked-recoveries, but a heartbeat is enough to be taken to be healthy.
+# failures/parked-recoveries, but a heartbeat is enough to mark a shard healthy.
 apiVersion: faultline/v2
 name: parked-recoveries-fixed
-about: after a power cut a heartbeat is enough to count as healthy, so no recovery has to wait
+about: after a power failure, a heartbeat is enough to mark a shard healthy, so no recovery has to wait
 topology:
   partitions: 12
   startJitter: 0ms..400ms

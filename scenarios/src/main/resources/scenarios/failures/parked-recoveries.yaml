@@ -1,10 +1,10 @@
-# Eight of twelve nodes lose power for ten seconds and start again. Without a quorum no recovery was begun; with all
-# twelve up again none is, either: in the books eight have failed, only a recovery may strike them off, and a
-# recovery needs a quorum. Everybody waits for everybody, as where an operator mends a crash of the whole cluster
-# only when all its members are ready, which wait to be mended (percona/percona-server-mysql-operator#1393).
+# Eight of twelve nodes lose power for ten seconds and restart. No recovery starts while the quorum is lost, and none
+# starts when all twelve are up again: eight are still marked failed, only a recovery clears that mark, and a recovery
+# needs a quorum. A similar deadlock: an operator repairs a full cluster crash only when all members are ready, while
+# the members wait for the repair (percona/percona-server-mysql-operator#1393).
 apiVersion: faultline/v2
 name: parked-recoveries
-about: after a power cut all nodes are up, but recovery needs a quorum, and the quorum needs a recovery
+about: after a power failure all nodes are up, but recovery needs a quorum, and the quorum needs a recovery
 topology:
   partitions: 12
   startJitter: 0ms..400ms

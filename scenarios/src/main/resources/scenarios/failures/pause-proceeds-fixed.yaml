@@ -1,7 +1,7 @@
-# failures/pause-proceeds, but operations in flight are waited for up to ten seconds.
+# failures/pause-proceeds, but recovery waits up to ten seconds for in-flight operations.
 apiVersion: faultline/v2
 name: pause-proceeds-fixed
-about: a recovery moves data only when the last operation is done
+about: a recovery moves data only after the last in-flight operation has finished
 topology:
   partitions: 12
   startJitter: 0ms..400ms

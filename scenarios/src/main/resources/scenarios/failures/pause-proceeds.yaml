@@ -1,9 +1,8 @@
-# Before entities move, operations are paused and those in flight are waited for; but only so long, and then
-# recovery goes ahead, with clients' operations under its feet. The tracker of operations in flight in Luciferase
-# does this.
+# Before moving entities, recovery pauses operations and waits for those in flight. When the wait times out, recovery
+# proceeds although client operations are still running. Luciferase's in-flight operation tracker behaves this way.
 apiVersion: faultline/v2
 name: pause-proceeds
-about: a recovery moves data while clients still write them, since it waits too briefly for operations in flight
+about: a recovery moves data while clients are still writing it, because the wait for in-flight operations is too short
 topology:
   partitions: 12
   startJitter: 0ms..400ms

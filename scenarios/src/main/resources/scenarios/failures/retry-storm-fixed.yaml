@@ -1,7 +1,7 @@
-# failures/retry-storm with a queue that is shorter than the patience of clients.
+# failures/retry-storm with a queue that drains within the client timeout.
 apiVersion: faultline/v2
 name: retry-storm-fixed
-about: a short queue refuses requests at once, so retries do not keep the system overloaded
+about: a short queue rejects excess requests immediately, so retries do not keep the system overloaded
 topology: { partitions: 2, network: { latency: 1ms } }
 workload:
   rate: 80/s

@@ -1,10 +1,10 @@
-# Both shards stand still for three seconds, and what clients ask for waits. When they go on, the backlog takes longer
-# than the second for which clients wait, so everybody asks twice, which is more than the shards can do: they work for
-# clients that are gone, for ever, and each answer is too late. Bronson et al. describe it (Metastable Failures in
-# Distributed Systems, HotOS 2021).
+# Both shards pause for three seconds while requests queue up. Afterwards, the backlog takes longer than the one-second
+# client timeout, so every request is sent twice, which exceeds the shards' capacity. From then on they work for clients
+# that have given up, and every response is too late. Bronson et al. describe this (Metastable Failures in Distributed
+# Systems, HotOS 2021).
 apiVersion: faultline/v2
 name: retry-storm
-about: after a pause of 3 s, retries keep the system overloaded for good
+about: after a 3 s pause, retries keep the system overloaded permanently
 topology: { partitions: 2, network: { latency: 1ms } }
 workload:
   rate: 80/s

@@ -1,7 +1,7 @@
-# failures/rounded-majority with a majority that is one.
+# failures/rounded-majority with a strict majority.
 apiVersion: faultline/v2
 name: rounded-majority-fixed
-about: half is no majority, so neither side of a split network takes over
+about: half is not a majority, so neither side of a split network takes over
 topology:
   partitions: 12
   startJitter: 0ms..400ms

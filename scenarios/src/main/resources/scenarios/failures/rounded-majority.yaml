@@ -1,10 +1,10 @@
-# The network falls into two halves, and the rule for a quorum is meant to be a majority but rounds the wrong way:
-# (12 + 1) / 2 is 6 in whole numbers. So the coordinator's half goes ahead and recovers partitions that are up on
-# the other side, where their clients may be. GEODE-9822 was such a rule: where weights could be halved, both sides
-# had a quorum (apache/geode#7126).
+# The network splits into two halves. The quorum rule is meant to be a majority but rounds the wrong way: (12 + 1) / 2
+# is 6 in integer arithmetic. The coordinator's half therefore recovers shards that are still up on the other side,
+# possibly with clients. GEODE-9822 was such a bug: when the weights could be divided evenly, both sides had a quorum
+# (apache/geode#7126).
 apiVersion: faultline/v2
 name: rounded-majority
-about: a majority that is rounded down is half, so one half of a split network takes over from the other
+about: the majority is rounded down to half, so one half of a split network takes over from the other
 topology:
   partitions: 12
   startJitter: 0ms..400ms

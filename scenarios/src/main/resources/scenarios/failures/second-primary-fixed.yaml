@@ -1,4 +1,4 @@
-# failures/second-primary with a fence.
+# failures/second-primary with fencing.
 apiVersion: faultline/v2
 name: second-primary-fixed
 about: a primary that was replaced during a pause is fenced before it serves again

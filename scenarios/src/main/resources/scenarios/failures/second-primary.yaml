@@ -1,9 +1,9 @@
-# Without a fence a primary that was only slow goes on beside the standby that was promoted, and both accept writes. The
-# documentation of repmgr, which fails over clusters of PostgreSQL, calls it essential that the previous primary does not
-# come back on line unexpectedly ("Concepts").
+# Without fencing, a primary that was merely slow keeps running alongside the promoted standby, and both accept writes.
+# The documentation of repmgr, a failover manager for PostgreSQL clusters, calls it essential that the previous primary
+# does not come back on line unexpectedly ("Concepts").
 apiVersion: faultline/v2
 name: second-primary
-about: a primary pauses for 15 s, and then serves the same data as the standby that replaced it
+about: a primary pauses for 15 s and then serves the same data as the standby that replaced it
 topology:
   partitions: 3
   startJitter: 0ms..400ms

@@ -1,7 +1,7 @@
-# failures/slow-failover with a timeout that fits the objective.
+# failures/slow-failover with a timeout that meets the objective.
 apiVersion: faultline/v2
 name: slow-failover-fixed
-about: a crashed shard is replaced within the 15 s that its users were promised
+about: a crashed shard is replaced within the 15 s objective
 topology:
   partitions: 6
   network: { latency: 1ms..5ms }

@@ -1,7 +1,7 @@
-# The replicas are ready, but they take over only once the detector has given up on the owner.
+# The replicas are ready, but take over only after the detector has declared the owner failed.
 apiVersion: faultline/v2
 name: slow-failover
-about: a crashed shard is declared failed after 40 s, and its users were promised 15 s
+about: a crashed shard is declared failed after 40 s, but the objective is 15 s
 topology:
   partitions: 6
   network: { latency: 1ms..5ms }

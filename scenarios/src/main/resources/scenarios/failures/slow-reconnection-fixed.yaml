@@ -1,7 +1,7 @@
-# failures/slow-reconnection with waits between retransmissions that end at 1.28 s instead of 12.8 s.
+# failures/slow-reconnection with the retransmission backoff capped at 1.28 s instead of 12.8 s.
 apiVersion: faultline/v2
 name: slow-reconnection-fixed
-about: lost messages are sent again sooner, so recovery goes on a second after a network split
+about: lost messages are retransmitted sooner, so recovery resumes one second after a network split heals
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,10 +1,9 @@
-# n3 is cut off for 17 seconds and declared failed. Its recovery asks whether it is there, which is lost, and sent
-# again after 200 ms, 400 ms, and so on, as TCP does (RFC 6298, rule 5.5: back off the timer). When the network is
-# back, the next time is 12 seconds away. No time-out has anything to say about that: the sum of all of them was over
-# long before.
+# n3 is cut off for 17 seconds and declared failed. The recovery's probe to n3 is lost and is retransmitted after 200
+# ms, 400 ms and so on, as in TCP (RFC 6298, rule 5.5: back off the timer). When the network heals, the next
+# retransmission is 12 seconds away. The configured timeouts do not bound this delay: it far exceeds their sum.
 apiVersion: faultline/v2
 name: slow-reconnection
-about: after a network split recovery waits for messages that are sent again too late
+about: after a network split, retransmission backoff delays recovery
 topology:
   partitions: 12
   startJitter: 0ms..400ms

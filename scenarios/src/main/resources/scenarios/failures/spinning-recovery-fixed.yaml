@@ -1,4 +1,4 @@
-# failures/spinning-recovery with eleven heirs instead of two.
+# failures/spinning-recovery with eleven shards taking over instead of two.
 apiVersion: faultline/v2
 name: spinning-recovery-fixed
 about: all shards share the work of a recovery, so none is overloaded

@@ -1,10 +1,10 @@
-# As in failures/load-transfer, P2 crashes and its heirs are too busy to send heartbeats. Here nobody asks for a
-# quorum, so whoever fails is recovered, at the expense of other heirs, who fail next. Each recovery succeeds or is
-# begun again, every node is up, and it never ends: a failure that sustains itself when what set it off is long
-# gone, as Bronson et al. describe (Metastable Failures in Distributed Systems, HotOS 2021).
+# As in failures/load-transfer, P2 crashes and the shards that take over are too busy to send heartbeats. Here no quorum
+# is required, so every failed shard is recovered at the expense of other shards, which fail next. Every recovery
+# succeeds or restarts and every node is up, but the cycle never ends. The failure sustains itself long after its
+# trigger is gone, as Bronson et al. describe (Metastable Failures in Distributed Systems, HotOS 2021).
 apiVersion: faultline/v2
 name: spinning-recovery
-about: each recovery overloads the shards that help, whose recoveries overload others, for ever
+about: each recovery overloads the shards that help, whose recoveries overload others, in an endless cycle
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,7 +1,7 @@
-# failures/split-brain-of-views, but all partitions are counted, whether in view or not.
+# failures/split-brain-of-views, but the quorum counts all shards, whether or not they are in the view.
 apiVersion: faultline/v2
 name: split-brain-of-views-fixed
-about: all shards count for the quorum, so neither half of a split network acts
+about: all shards count towards the quorum, so neither half of a split network acts
 topology:
   partitions: 12
   startJitter: 0ms..400ms

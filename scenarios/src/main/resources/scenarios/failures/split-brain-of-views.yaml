@@ -1,10 +1,10 @@
-# The network falls into two halves, with a handler in each. If a quorum is one of those in view, and whoever has
-# failed leaves the view, each side outvotes the other as soon as it has given it up: 6 of 6 here, 6 of 6 there.
-# That both sides of a split can have a leader each is among the commonest flaws that Alquraan et al. found (An
-# Analysis of Network-Partitioning Failures in Cloud Systems, OSDI 2018).
+# The network splits into two halves, each with its own handler. The quorum is computed over the current view, and
+# failed shards leave the view. Each side therefore has a quorum, 6 of 6, as soon as it declares the other failed. A
+# leader on each side of a split is among the most common flaws that Alquraan et al. found (An Analysis of
+# Network-Partitioning Failures in Cloud Systems, OSDI 2018).
 apiVersion: faultline/v2
 name: split-brain-of-views
-about: both halves of a split network act as the quorum, since failed shards no longer count
+about: both halves of a split network claim a quorum, because failed shards no longer count
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -2,7 +2,7 @@
 # https://github.com/etcd-io/etcd/blob/main/server/etcdserver/raft.go
 apiVersion: faultline/v2
 name: stalled-leader-fixed
-about: heartbeats wait for the disk, too, so a leader with a stalled disk is replaced after two seconds
+about: heartbeats also wait for the disk, so a leader with a stalled disk is replaced after two seconds
 topology:
   partitions: 5
   network: { latency: 1ms }

@@ -1,8 +1,8 @@
-# hashicorp/raft, on which Consul, Nomad and Vault are built, sends heartbeats beside what it stores. When the disk of a
-# leader hung, heartbeats went on, and nobody else took over: https://github.com/hashicorp/raft/issues/503
+# hashicorp/raft, on which Consul, Nomad and Vault are built, sends heartbeats independently of disk writes. When a
+# leader's disk hung, heartbeats continued and no other member took over: https://github.com/hashicorp/raft/issues/503
 apiVersion: faultline/v2
 name: stalled-leader
-about: the disk of a leader stalls, but not its heartbeats, so it is not replaced, and nothing is committed
+about: a leader's disk stalls but its heartbeats continue, so it is not replaced and nothing is committed
 topology:
   partitions: 5
   network: { latency: 1ms }

@@ -1,7 +1,7 @@
-# failures/starved-recovery with a line that nobody leaves before it is his turn.
+# failures/starved-recovery with a queue in which recoveries wait until their turn.
 apiVersion: faultline/v2
 name: starved-recovery-fixed
-about: waiting recoveries keep their place in the line, and the crashed shard is recovered
+about: waiting recoveries keep their place in the queue, and the crashed shard is recovered
 topology:
   partitions: 16
   startJitter: 0ms..400ms

@@ -1,10 +1,9 @@
-# Nobody hears n1, n4 and n8, so they are failed and recovered again and again. P13 crashes once. One recovery runs at
-# a time, and whoever has waited for half a second goes away and comes back with the next partition that returns. They
-# all come back together and give up together, in order of rank, which is the order in which they come back the next
-# time: three are always ahead of P13. Knuth found that the first algorithm for mutual exclusion let one be overtaken
-# for ever (Additional Comments on a Problem in Concurrent Programming Control, CACM 9(5), 1966); served in the order
-# in which they came, as Lamport has it since (A New Solution of Dijkstra's Concurrent Programming Problem, CACM 17(8),
-# 1974), all have their turn.
+# Heartbeats from n1, n4 and n8 are lost, so their shards are repeatedly declared failed and recovered. P13 crashes
+# once. One recovery runs at a time; a recovery that has waited half a second leaves the queue and rejoins when the next
+# shard returns. Recoveries rejoin together and give up together, always in rank order, so three are always ahead of
+# P13. Knuth showed that the first mutual exclusion algorithm allowed starvation (Additional Comments on a Problem in
+# Concurrent Programming Control, CACM 9(5), 1966). First come, first served, as in Lamport's algorithm (A New Solution
+# of Dijkstra's Concurrent Programming Problem, CACM 17(8), 1974), gives every recovery its turn.
 apiVersion: faultline/v2
 name: starved-recovery
 about: three healthy nodes with lost heartbeats hold the only recovery slot, and a crashed shard is never recovered

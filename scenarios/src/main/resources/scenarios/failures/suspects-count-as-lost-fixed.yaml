@@ -1,7 +1,7 @@
-# failures/suspects-count-as-lost, but whoever is suspected counts as active.
+# failures/suspects-count-as-lost, but suspected shards count as active.
 apiVersion: faultline/v2
 name: suspects-count-as-lost-fixed
-about: suspected shards count for the quorum until they have failed, and the crashed one is recovered
+about: suspected shards count towards the quorum until they are declared failed, so a crashed shard is recovered
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,10 +1,10 @@
-# The links from six nodes to the coordinator clog for four seconds at a time, and heartbeats come in bursts. Six
-# partitions are suspected and cleared again and again, as the authors of Lifeguard saw it with slow members of a
-# SWIM group (Dadgar, Phillips and Currey, DSN-W 2018). Where whoever is suspected counts as lost, suspicion alone
-# costs the quorum, and a partition that really crashes meanwhile is left to an operator although eleven are up.
+# The links from six nodes to the coordinator clog for four seconds at a time, so heartbeats arrive in bursts. Six
+# shards are repeatedly suspected and cleared, as the Lifeguard authors observed with slow members of a SWIM group
+# (Dadgar, Phillips and Currey, DSN-W 2018). If suspected shards count as lost, suspicion alone breaks the quorum, and a
+# shard that really crashes meanwhile is escalated to an operator although eleven are up.
 apiVersion: faultline/v2
 name: suspects-count-as-lost
-about: false suspicions cost the quorum, so a crashed shard is not recovered
+about: false suspicions break the quorum, so a crashed shard is not recovered
 topology:
   partitions: 12
   startJitter: 0ms..400ms

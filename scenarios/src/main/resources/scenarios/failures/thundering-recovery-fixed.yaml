@@ -1,7 +1,7 @@
-# failures/thundering-recovery with random waits between attempts.
+# failures/thundering-recovery with random backoff between attempts.
 apiVersion: faultline/v2
 name: thundering-recovery-fixed
-about: random waits keep five recoveries from colliding again
+about: random backoff keeps five recoveries from colliding again
 topology:
   partitions: 12
   network: { latency: 2ms }

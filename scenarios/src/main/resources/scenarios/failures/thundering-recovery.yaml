@@ -1,10 +1,10 @@
-# Five nodes crash together, and their partitions are given up in the same instant. Two recoveries may run at once;
-# where those that come together thwart each other, all fail, wait equally long and meet again, until each has used
-# up its attempts: a thundering herd, which random waits were invented against (Metcalfe and Boggs, Ethernet, CACM
-# 19(7), 1976).
+# Five nodes crash together, and their shards are declared failed at the same instant. Two recoveries may run at once,
+# but recoveries that start together collide. All fail, back off for the same time and collide again until they run out
+# of attempts. Random backoff was invented to prevent such a thundering herd (Metcalfe and Boggs, Ethernet, CACM 19(7),
+# 1976).
 apiVersion: faultline/v2
 name: thundering-recovery
-about: five recoveries collide, retry after equal waits and collide again, until all give up
+about: five recoveries collide, retry after the same backoff and collide again until all give up
 topology:
   partitions: 12
   network: { latency: 2ms }

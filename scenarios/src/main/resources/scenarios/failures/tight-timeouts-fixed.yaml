@@ -1,7 +1,7 @@
-# failures/tight-timeouts with time-outs that are longer than the burst.
+# failures/tight-timeouts with timeouts that are longer than the burst.
 apiVersion: faultline/v2
 name: tight-timeouts-fixed
-about: longer time-outs outlast the load after a recovery, and only the crashed shard fails
+about: longer timeouts outlast the load spike after a recovery, so only the crashed shard fails
 topology:
   partitions: 12
   startJitter: 0ms..200ms

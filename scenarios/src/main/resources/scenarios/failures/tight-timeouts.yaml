@@ -1,11 +1,10 @@
-# P2 crashes and is recovered within two seconds and a half, in which operations are refused and clients ask again
-# every 100 ms. When they are accepted again, all come at once, and heartbeats wait behind more than a second of
-# work. To a detector for which 1.2 s is an eternity that looks like death, and healthy partitions are failed by the
-# recovery of another one. That overload makes health checks fail, and those more overload, is the classic cascade
-# of Beyer et al., Site Reliability Engineering (2016), chapter 22.
+# P2 crashes and is recovered within 2.5 s. Meanwhile operations are refused, and clients retry every 100 ms. When
+# operations resume, all retries arrive at once, and heartbeats queue behind more than a second of work. With a 1.2 s
+# timeout, one shard's recovery gets healthy shards declared failed. Overload that fails health checks, which causes
+# more overload, is the classic cascade in Beyer et al., Site Reliability Engineering (2016), chapter 22.
 apiVersion: faultline/v2
 name: tight-timeouts
-about: the load after one recovery delays heartbeats, and short time-outs declare the other shards failed, too
+about: the load spike after one recovery delays heartbeats, and short timeouts get the other shards declared failed
 topology:
   partitions: 12
   startJitter: 0ms..200ms

@@ -1,7 +1,7 @@
-# failures/told-it-is-dead with members that contradict, as those of memberlist do.
+# failures/told-it-is-dead with members that refute a false positive, as in memberlist.
 apiVersion: faultline/v2
 name: told-it-is-dead-fixed
-about: a healthy node contradicts a false alarm, and goes on serving
+about: a healthy node refutes a false positive and keeps serving
 topology:
   partitions: 12
   startJitter: 0ms..400ms

@@ -1,11 +1,11 @@
-# For six seconds the heartbeats of one node do not reach the coordinator, by a bad port or an overfull buffer; all else
-# does. The node is well, serves its clients, and is declared failed. It is told so, believes it, and exits. Only now is
-# there an outage, and it lasts until the node has started anew. Silos of Orleans do so, since to stop one that is well
-# is safer than two that serve the same; its guide to cluster management says what that costs, and that something has to
-# start them again.
+# For six seconds, a bad port or a full buffer drops one node's heartbeats to the coordinator; all other messages
+# arrive. The node is healthy and serving clients, but is declared failed. When it is notified, it exits. Only then does
+# an outage begin, and it lasts until the node has restarted. Orleans silos behave this way, because stopping a healthy
+# silo is safer than having two serve the same data. The Orleans cluster management guide describes the cost, and notes
+# that something must restart them.
 apiVersion: faultline/v2
 name: told-it-is-dead
-about: a false alarm makes a healthy node shut itself down
+about: a false positive makes a healthy node shut itself down
 topology:
   partitions: 12
   startJitter: 0ms..400ms

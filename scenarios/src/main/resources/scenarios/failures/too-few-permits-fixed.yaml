@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: too-few-permits-fixed
-about: a zone is lost, and its shards fail over together, since there are enough slots for recoveries
+about: a zone is lost, and its shards fail over together because there are enough recovery slots
 topology: { partitions: 12, zones: 3, buckets: { count: 12, replicas: 1, apart: zone } }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }

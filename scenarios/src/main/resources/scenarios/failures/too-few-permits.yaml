@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: too-few-permits
-about: a zone is lost, and its shards fail over one after the other, since there is one slot for recoveries
+about: a zone is lost, and its shards fail over one at a time because there is only one recovery slot
 topology: { partitions: 12, zones: 3, buckets: { count: 12, replicas: 1, apart: zone } }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }

@@ -1,7 +1,7 @@
-# failures/unwatched-zone with five watchers each, one more than a zone has nodes.
+# failures/unwatched-zone with five watchers per node, one more than the size of a zone.
 apiVersion: faultline/v2
 name: unwatched-zone-fixed
-about: each node is watched from another zone, too, so a lost zone is noticed in time
+about: every node is also watched from another zone, so a lost zone is detected in time
 topology:
   partitions: 12
   zones: 3

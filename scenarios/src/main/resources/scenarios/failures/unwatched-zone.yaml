@@ -1,9 +1,9 @@
-# Each partition is watched by the next one by rank, and a zone is a block of ranks. When the zone goes, its
-# watchers go with those whom they watch. Only the last one has a watcher left; the one before it is missed when the
-# last has been recovered and has listened for long enough, and so on, one failure time-out after another.
+# Each shard is watched by the next one in rank order, and a zone is a contiguous range of ranks. When the zone fails,
+# its shards lose their watchers too. Only the last shard still has one. The shard before it is detected once the last
+# has been recovered and has waited out the timeout, and so on: one failure timeout per shard.
 apiVersion: faultline/v2
 name: unwatched-zone
-about: a zone is lost together with those that watch its nodes, so some are noticed much too late
+about: the nodes of a lost zone watched each other, so some failures are detected far too late
 topology:
   partitions: 12
   zones: 3

@@ -1,9 +1,9 @@
-# A zone fails as a whole: machines, racks and zones share power and switches, so failures come in groups (Ford et
-# al., Availability in Globally Distributed Storage Systems, OSDI 2010). Of two zones, one always holds half of the
-# nodes or more, and nothing can be decided without it.
+# A whole zone fails. Machines, racks and zones share power and switches, so failures are correlated (Ford et al.,
+# Availability in Globally Distributed Storage Systems, OSDI 2010). With two zones, one always holds at least half of
+# the nodes, and there is no majority without it.
 apiVersion: faultline/v2
 name: zone-outage
-about: one of two zones is lost, and half of the shards are no majority, so nothing is recovered
+about: one of two zones is lost, and half of the shards are not a majority, so nothing is recovered
 topology:
   partitions: 12
   zones: 2

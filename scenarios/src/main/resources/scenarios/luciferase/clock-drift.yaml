@@ -1,9 +1,9 @@
-# Test 15 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock gains 1
-# ms every second, and partition 0 of 5 is reported at 100 and 150 ms; suspicion within 200 ms is asserted. Here
-# the confirmation of 1 s takes 999.001 ms.
+# Test 15 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock gains 1 ms per
+# second, and shard 0 of 5 is reported at 100 and 150 ms. The test asserts suspicion within 200 ms. Here the 1 s
+# confirmation takes 999.001 ms.
 apiVersion: faultline/v2
 name: clock-drift
-about: a clock that is a tenth of a percent fast confirms a failure one millisecond early
+about: a clock that runs 0.1% fast confirms a failure one millisecond early
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,10 +1,10 @@
-# Test 14 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock jumps 1
-# s forward, and at 1100 ms all five partitions are asserted to be healthy. Nothing reads a clock there. Here
-# heartbeats do, with the time-outs that the test configures: suspicion after 500 ms, failure 1 s later.
-# Documented intervals in tests are 100 to 200 ms.
+# Test 14 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock jumps 1 s
+# forward, and the test asserts that all five shards are healthy at 1100 ms. Nothing in the test reads a clock. Here the
+# heartbeat detector does, with the timeouts that the test configures: suspicion after 500 ms, failure 1 s later. The
+# documented intervals in tests are 100 to 200 ms.
 apiVersion: faultline/v2
 name: clock-skew
-about: a jump of one second is silence to a detector that suspects after half of one; the next heartbeats end the false alarm
+about: a 1 s clock jump exceeds the 500 ms suspicion timeout; the next heartbeats clear the false suspicion
 topology: { partitions: 5, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 100ms, suspect: 500ms, failure: 1500ms, check: 50ms }

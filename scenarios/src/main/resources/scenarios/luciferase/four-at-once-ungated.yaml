@@ -1,9 +1,9 @@
-# Test 13 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 2, 4
-# and 6 of 8 fail together; a total below 5 s and no deadlock are asserted. Here without a quorum, as in the
-# test itself.
+# Test 13 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0, 2, 4 and 6 of 8
+# fail together. The test asserts a total time below 5 s and no deadlock. No quorum is required here, as in the test
+# itself.
 apiVersion: faultline/v2
 name: four-at-once-ungated
-about: without a quorum three of four partitions are recovered at once, and the fourth waits for its turn
+about: with no quorum required, three of four failed shards are recovered at once, and the fourth waits for a slot
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 13 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 2, 4
-# and 6 of 8 fail together; a total below 5 s and no deadlock are asserted. Half of all is no majority, so with
-# the quorum wired as documented nobody is recovered; the test passes because it wires none.
+# Test 13 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0, 2, 4 and 6 of 8
+# fail together. The test asserts a total time below 5 s and no deadlock. Half is not a majority, so with the documented
+# quorum no shard is recovered. The test passes because it configures no quorum.
 apiVersion: faultline/v2
 name: four-at-once
-about: half of eight partitions fail together and are never recovered, since half is no majority
+about: four of eight shards fail together and are never recovered, because half is not a majority
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 9 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 to 3
-# of 8 fail 100 ms apart (the documents say 50); a total below 8 s is asserted. Here without a quorum, as in the
-# test itself.
+# Test 9 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 to 3 of 8 fail 100
+# ms apart (50 ms according to its documentation). The test asserts a total time below 8 s. No quorum is required here,
+# as in the test itself.
 apiVersion: faultline/v2
 name: four-way-cascade-ungated
-about: without a quorum the same four partitions are recovered; the fourth finds a permit free, as the first is done
+about: with no quorum required, four failed shards are recovered; the fourth gets the slot that the first has freed
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 9 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 to 3
-# of 8 fail 100 ms apart (the documents say 50); a total below 8 s is asserted. Half of all is no majority, so
-# with the quorum wired as documented nobody is recovered; the test passes because it wires none.
+# Test 9 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 to 3 of 8 fail 100
+# ms apart (50 ms according to its documentation). The test asserts a total time below 8 s. Half is not a majority, so
+# with the documented quorum no shard is recovered. The test passes because it configures no quorum.
 apiVersion: faultline/v2
 name: four-way-cascade
-about: half of eight partitions fail one after the other and are never recovered, since half is no majority
+about: four of eight shards fail in succession and are never recovered, because half is not a majority
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 17 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): every round trip
-# takes 100 ms, and partition 0 of 5 is reported at 0 and 50 ms; suspicion between 50 and 300 ms and a total
-# below 3 s are asserted. Reports are made where they are counted, so only the pause meets the latency.
+# Test 17 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): every round trip takes 100
+# ms, and shard 0 of 5 is reported at 0 and 50 ms. The test asserts suspicion between 50 and 300 ms and a total time
+# below 3 s. Reports are local, so the latency affects only the pause.
 apiVersion: faultline/v2
 name: network-latency
-about: a round trip of 100 ms delays a recovery by 100 ms, since operations are paused first
+about: a 100 ms round trip delays a recovery by 100 ms, because operations are paused first
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

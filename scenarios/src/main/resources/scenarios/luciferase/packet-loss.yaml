@@ -1,10 +1,10 @@
-# Test 18 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): 5 % of all
-# messages are lost, and partition 0 of 5 is reported at 0 and 50 ms; that it is suspected, and a total below 5
-# s, are asserted. In the test no message is lost; here lost ones are sent again after 200 ms, and with this
-# seed the first is one that the pause waits for.
+# Test 18 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): 5 % of messages are lost,
+# and shard 0 of 5 is reported at 0 and 50 ms. The test asserts that the shard is suspected and that the total time is
+# below 5 s. The test never actually loses a message. Here lost messages are retransmitted after 200 ms, and with this
+# seed the pause waits for the first of them.
 apiVersion: faultline/v2
 name: packet-loss
-about: one of five partitions fails on a lossy network; its recovery begins when a lost message has been sent again
+about: one of five shards fails on a lossy network; its recovery starts after a lost message is retransmitted
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,10 +1,11 @@
-# No test of Luciferase (github.com/Hellblazer/Luciferase), but what it ships, put together: suspicion after 3 s and
-# failure 5 s later, barriers of 5 s that have to break twice, 30 s for the lock and as much for a recovery, and the
-# relaxed limits of its alerts. The alert for slow detection is raised by these settings, whatever fails and however
-# fast that is found; missed barriers have no say beside heartbeats. See ./faultline lint luciferase/shipped-settings
+# The default settings of Luciferase (github.com/Hellblazer/Luciferase) combined; this is not one of its tests.
+# Suspicion comes after 3 s and failure 5 s later, a 5 s barrier must time out twice, the lock and a recovery have 30 s
+# each, and alerts use the relaxed limits. These settings raise the slow-detection alert for every failure, however
+# promptly it is detected. Heartbeats always detect a failure before missed barriers do. See
+#   ./faultline lint luciferase/shipped-settings
 apiVersion: faultline/v2
 name: shipped-settings
-about: one partition crashes; it is found as fast as the time-outs allow, and that alone raises the alert for slow detection
+about: one shard crashes and is detected as fast as the timeouts allow, which still raises the slow-detection alert
 topology: { partitions: 5, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 3s, failure: 8s, check: 100ms }

@@ -1,8 +1,8 @@
-# Test 2 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partition 2 of 5
-# misses the barrier at 0 and 50 ms; suspicion within 500 ms is asserted.
+# Test 2 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shard 2 of 5 misses the
+# barrier at 0 and 50 ms. The test asserts suspicion within 500 ms.
 apiVersion: faultline/v2
 name: single-barrier-timeout
-about: one of five partitions misses the barrier twice and is suspected at once, as its reports come 50 ms apart
+about: one of five shards misses the barrier twice, 50 ms apart, and is suspected immediately
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

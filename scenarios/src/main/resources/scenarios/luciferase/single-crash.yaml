@@ -1,8 +1,8 @@
-# Test 4 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partition 0 of 5
-# crashes at 0 and is reported at 0 and 50 ms; all five phases and a recovery within 1.7 s are asserted.
+# Test 4 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shard 0 of 5 crashes at 0
+# and is reported at 0 and 50 ms. The test asserts all five phases and a recovery within 1.7 s.
 apiVersion: faultline/v2
 name: single-crash
-about: one of five partitions crashes, goes through all phases of a recovery and is back after 1275 ms
+about: one of five shards crashes, passes through all recovery phases and is back after 1275 ms
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

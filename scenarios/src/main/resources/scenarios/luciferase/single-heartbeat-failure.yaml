@@ -1,9 +1,9 @@
-# Test 1 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partition 1 of 5 is
-# reported at 0 and 50 ms and declared failed after 1 s; suspicion within 100 ms and recovery within 1.7 s are
-# asserted, and that nobody else is affected. It polls by hand, at 1100, and begins to recover at 1200.
+# Test 1 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shard 1 of 5 is reported at
+# 0 and 50 ms and declared failed after 1 s. The test asserts suspicion within 100 ms, recovery within 1.7 s, and that
+# no other shard is affected. It polls explicitly at 1100 ms and starts recovery at 1200 ms.
 apiVersion: faultline/v2
 name: single-heartbeat-failure
-about: one of five partitions misses two heartbeats and is back 1275 ms after the first
+about: one of five shards misses two heartbeats and is back 1275 ms after the first miss
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,10 +1,10 @@
-# Test 3 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partition 3 of 5
-# fails to synchronise its ghosts, which the test plays as broken barriers; suspicion within 100 ms is asserted,
-# and that a recovery has begun. It begins at 100 ms, of a partition that is only suspected; here it has to be
-# confirmed first.
+# Test 3 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shard 3 of 5 fails to
+# synchronise its ghosts, which the test simulates with broken barriers. The test asserts suspicion within 100 ms and
+# that a recovery has started. It starts the recovery at 100 ms, when the shard is only suspected; here the failure must
+# be confirmed first.
 apiVersion: faultline/v2
 name: single-sync-failure
-about: one of five partitions fails to synchronise twice; such reports are counted by themselves, to the same end
+about: one of five shards fails to synchronise twice; these reports are counted separately, with the same outcome
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

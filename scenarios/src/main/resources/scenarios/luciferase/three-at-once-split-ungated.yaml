@@ -1,11 +1,11 @@
-# Test 11 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 1
-# and 2 of 6 fail together behind a split of the network, which in the test is a flag that nobody reads; that
-# split brain is avoided is asserted, by a constant. Here without a quorum, as in the test itself, and the split comes
-# when the three have just said that they are there. That is split brain: nothing that the recovery says after that
-# arrives where the split is.
+# Test 11 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0, 1 and 2 of 6
+# fail together behind a network split, which in the test is a flag that is never read. The test's assertion that split
+# brain is avoided checks a constant. No quorum is required here, as in the test itself. The split starts just after the
+# three shards have reported that they are up. The result is split brain: none of the recovery's later messages reaches
+# them.
 apiVersion: faultline/v2
 name: three-at-once-split-ungated
-about: without a quorum three partitions that are cut off are declared recovered, although no client can reach them
+about: with no quorum required, three isolated shards are declared recovered although no client can reach them
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }
@@ -21,7 +21,7 @@ script:
   - at: 50ms
     report: { partitions: [P0, P1, P2] }
 expect:
-  breaks: [live-owners] # who is cut off is given entities
+  breaks: [live-owners] # isolated shards are assigned entities
   sometimes: [recovery-completed]
   observed:
     - { at: 1050ms, status-changed: { partition: P0, to: failed } }

@@ -1,10 +1,10 @@
-# Test 11 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 1
-# and 2 of 6 fail together behind a split of the network, which in the test is a flag that nobody reads; that
-# split brain is avoided is asserted, by a constant. Half of all is no majority, so with the quorum wired as
-# documented nobody is recovered; the test passes because it wires none.
+# Test 11 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0, 1 and 2 of 6
+# fail together behind a network split, which in the test is a flag that is never read. The test's assertion that split
+# brain is avoided checks a constant. Half is not a majority, so with the documented quorum no shard is recovered. The
+# test passes because it configures no quorum.
 apiVersion: faultline/v2
 name: three-at-once-split
-about: half of six partitions are cut off; the quorum keeps the other half from taking over
+about: three of six shards are cut off; the quorum keeps the other three from taking over
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

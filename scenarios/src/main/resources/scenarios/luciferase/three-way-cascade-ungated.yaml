@@ -1,9 +1,9 @@
-# Test 6 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 1 and
-# 2 of 6 fail 100 ms apart; that all are suspected, and a total below 8 s, are asserted. Here without a quorum,
-# as in the test itself.
+# Test 6 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0, 1 and 2 of 6 fail
+# 100 ms apart. The test asserts that all are suspected and that the total time is below 8 s. No quorum is required
+# here, as in the test itself.
 apiVersion: faultline/v2
 name: three-way-cascade-ungated
-about: without a quorum the same three partitions are recovered one after the other, within one pause
+about: with no quorum required, three failed shards are recovered in succession within one pause
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

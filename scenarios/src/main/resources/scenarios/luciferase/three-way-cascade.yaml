@@ -1,9 +1,9 @@
-# Test 6 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 1 and
-# 2 of 6 fail 100 ms apart; that all are suspected, and a total below 8 s, are asserted. Half of all is no
-# majority, so with the quorum wired as documented nobody is recovered; the test passes because it wires none.
+# Test 6 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0, 1 and 2 of 6 fail
+# 100 ms apart. The test asserts that all are suspected and that the total time is below 8 s. Half is not a majority, so
+# with the documented quorum no shard is recovered. The test passes because it configures no quorum.
 apiVersion: faultline/v2
 name: three-way-cascade
-about: half of six partitions fail one after the other and are never recovered, since half is no majority
+about: three of six shards fail in succession and are never recovered, because half is not a majority
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

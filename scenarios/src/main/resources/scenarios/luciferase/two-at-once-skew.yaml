@@ -1,9 +1,9 @@
-# Test 12 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock is set 1
-# s forward, and then partitions 0 and 1 of 5 fail together; suspicion within 200 ms and a total below 3 s after
-# the step are asserted. All that reads a clock there is the confirmation, which is polled.
+# Test 12 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock jumps 1 s
+# forward, and then shards 0 and 1 of 5 fail together. The test asserts suspicion within 200 ms and a total time below 3
+# s after the jump. Only the confirmation, which is polled, reads a clock.
 apiVersion: faultline/v2
 name: two-at-once-skew
-about: a clock that was set before anything went wrong is of no consequence to what is measured by it afterwards
+about: a clock jump before any failure does not affect the durations measured afterwards
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s, poll: 50ms }

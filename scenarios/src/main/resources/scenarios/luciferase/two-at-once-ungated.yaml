@@ -1,9 +1,9 @@
-# Test 10 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 and 1
-# of 4 fail together; that both are suspected, and a total below 3 s, are asserted. Here without a quorum, as in
-# the test itself.
+# Test 10 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 and 1 of 4 fail
+# together. The test asserts that both are suspected and that the total time is below 3 s. No quorum is required here,
+# as in the test itself.
 apiVersion: faultline/v2
 name: two-at-once-ungated
-about: without a quorum the same two partitions are recovered together, in the time of one
+about: with no quorum required, two failed shards are recovered together, as fast as one
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 10 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 and 1
-# of 4 fail together; that both are suspected, and a total below 3 s, are asserted. Half of all is no majority,
-# so with the quorum wired as documented nobody is recovered; the test passes because it wires none.
+# Test 10 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 and 1 of 4 fail
+# together. The test asserts that both are suspected and that the total time is below 3 s. Half is not a majority, so
+# with the documented quorum no shard is recovered. The test passes because it configures no quorum.
 apiVersion: faultline/v2
 name: two-at-once
-about: half of four partitions fail together and are never recovered, since half is no majority
+about: two of four shards fail together and are never recovered, because half is not a majority
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 7 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 and 1
-# of 5 fail 300 ms apart, and every message takes 50 ms more; a total below 6 s is asserted. In the test no
-# message meets that latency; here the pause before a recovery takes a round trip.
+# Test 7 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 and 1 of 5 fail
+# 300 ms apart, and every message takes 50 ms longer. The test asserts a total time below 6 s. No message in the test is
+# subject to that latency; here the pause before a recovery takes a round trip.
 apiVersion: faultline/v2
 name: two-way-cascade-latency
-about: two of five partitions fail one after the other on a slow network; the first recovery waits for a round trip, the second shares its pause
+about: two of five shards fail in succession on a slow network; the first recovery waits for a round trip, and the second shares its pause
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,10 +1,9 @@
-# Test 8 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 and 1
-# of 5 fail 200 ms apart, and 5 % of all messages are lost; a total below 8 s is asserted. In the test no
-# message is lost; here lost ones are sent again after 200 ms, and with this seed the first is one that the
-# pause waits for.
+# Test 8 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 and 1 of 5 fail
+# 200 ms apart, and 5 % of messages are lost. The test asserts a total time below 8 s. The test never actually loses a
+# message. Here lost messages are retransmitted after 200 ms, and with this seed the pause waits for the first of them.
 apiVersion: faultline/v2
 name: two-way-cascade-loss
-about: two of five partitions fail on a lossy network; both recoveries begin when a lost message has been sent again
+about: two of five shards fail on a lossy network; both recoveries start after a lost message is retransmitted
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,9 +1,9 @@
-# Test 16 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock is set
-# 500 ms forward, and partitions 0 and 1 of 5 fail 100 ms apart; that time stamps keep their order is asserted,
-# by a constant. All that reads a clock there is the confirmation, which is polled.
+# Test 16 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): the clock jumps 500 ms
+# forward, and shards 0 and 1 of 5 fail 100 ms apart. The test's assertion that timestamps stay in order checks a
+# constant. Only the confirmation, which is polled, reads a clock.
 apiVersion: faultline/v2
 name: two-way-cascade-skew
-about: a clock that was set before two failures leaves their order and their times as they are
+about: a clock jump before two failures changes neither their order nor their timing
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s, poll: 50ms }

@@ -1,9 +1,9 @@
-# Test 5 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0 and 1
-# of 4 fail 500 ms apart; that both are suspected, and a total below 5 s, are asserted. Here without a quorum,
-# as in the test itself.
+# Test 5 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): shards 0 and 1 of 4 fail
+# 500 ms apart. The test asserts that both are suspected and that the total time is below 5 s. No quorum is required
+# here, as in the test itself.
 apiVersion: faultline/v2
 name: two-way-cascade-ungated
-about: without a quorum the same two partitions are recovered within two seconds
+about: with no quorum required, two failed shards are recovered within two seconds
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,7 +1,7 @@
 # museum/aiokafka-rebalance, but a consumer may take ten minutes between two polls.
 apiVersion: faultline/v2
 name: aiokafka-rebalance-fixed
-about: a consumer may take ten minutes for a message, so a message of seven minutes causes no rebalance
+about: the poll timeout is ten minutes, so a seven-minute message causes no rebalance
 params: { poll: 10m }
 topology: { partitions: 4, startJitter: 0s..10s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:

@@ -1,9 +1,9 @@
-# The partitions are consumers of a group. One of them needs seven minutes for a message, polls for none meanwhile,
-# and is thrown out of the group after five. When it is back, it begins anew. The incident is told by './faultline
-# museum show aiokafka-rebalance'.
+# The shards are the consumers of a group. One consumer needs seven minutes for a message, does not poll meanwhile, and
+# is removed from the group after five. When it rejoins, it starts over.
+# For the incident, see './faultline museum show aiokafka-rebalance'.
 apiVersion: faultline/v2
 name: aiokafka-rebalance
-about: a message takes seven minutes, its consumer is removed after five, and the group rebalances for ever
+about: a message takes seven minutes, its consumer is removed after five, and the group rebalances forever
 params: { poll: 5m }
 topology: { partitions: 4, startJitter: 0s..10s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:

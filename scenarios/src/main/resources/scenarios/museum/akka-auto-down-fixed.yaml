@@ -1,7 +1,7 @@
-# museum/akka-auto-down, but members that are gone count, as where the majority of the last known members is kept.
+# museum/akka-auto-down, but removed members still count, as when the majority of the last known members is kept.
 apiVersion: faultline/v2
 name: akka-auto-down-fixed
-about: only the side with more than half of all members stays the cluster when the network splits
+about: when the network splits, only the side with more than half of all members continues as the cluster
 topology: { partitions: 6, startJitter: 0ms..1s, network: { latency: 1ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 5500ms, failure: 15500ms }

@@ -1,8 +1,9 @@
-# Both sides of a split network take the members of the other side to be gone, and no longer count them. So each is a
-# whole cluster by its own lights. The incident is told by './faultline museum show akka-auto-down'.
+# Each side of a network split removes the members of the other side and stops counting them, so each considers itself
+# the whole cluster.
+# For the incident, see './faultline museum show akka-auto-down'.
 apiVersion: faultline/v2
 name: akka-auto-down
-about: the network splits, each side removes the other from the cluster, and both go on as the cluster
+about: the network splits, each side removes the other, and both continue as the cluster
 topology: { partitions: 6, startJitter: 0ms..1s, network: { latency: 1ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 5500ms, failure: 15500ms }

@@ -1,4 +1,4 @@
-# museum/cas-hazelcast, but with the five minutes that were the default of Hazelcast.
+# museum/cas-hazelcast with Hazelcast's default at the time, five minutes.
 apiVersion: faultline/v2
 name: cas-hazelcast-fixed
 about: a member may be silent for five minutes, so none is removed between two heartbeats

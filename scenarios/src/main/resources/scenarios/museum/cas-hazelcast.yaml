@@ -1,9 +1,9 @@
-# A member is removed when it was silent for longer than five seconds, and sends a heartbeat every five seconds. The
-# format wants the one to be longer than the other, hence the millisecond. The incident is told by './faultline museum
-# show cas-hazelcast'.
+# A member sends a heartbeat every five seconds and is removed after more than five seconds of silence. The scenario
+# format requires the timeout to exceed the interval, hence the extra millisecond.
+# For the incident, see './faultline museum show cas-hazelcast'.
 apiVersion: faultline/v2
 name: cas-hazelcast
-about: a healthy member is removed, since heartbeats come no more often than the time-out allows
+about: a healthy member is removed because the timeout equals the heartbeat interval
 topology: { partitions: 3, startJitter: 0s..5s, network: { latency: 1ms..50ms }, inStep: true }
 protocol:
   preset: { kind: hazelcast, hazelcast.max.no.heartbeat.seconds: 5001ms }

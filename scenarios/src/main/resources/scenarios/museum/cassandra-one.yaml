@@ -1,8 +1,9 @@
-# Clients go on when one of three replicas has confirmed a write, and read from the first one that answers. Messages
-# to one of them are late for a while. The incident is told by './faultline museum show cassandra-one'.
+# A write completes when one of three replicas has confirmed it, and a read returns the first response. Messages to one
+# replica are delayed for a while.
+# For the incident, see './faultline museum show cassandra-one'.
 apiVersion: faultline/v2
 name: cassandra-one
-about: a write is confirmed by one replica, and the next read asks another one, which does not have it
+about: one replica confirms a write, and the next read goes to a replica that does not have it yet
 topology: { partitions: 3, network: { latency: "exponential(mean=10ms)" } }
 protocol:
   replication: { factor: 3, keys: 5, write: one, read: one, writes: 20/s, reads: 100/s }

@@ -1,7 +1,7 @@
 # museum/ceph-flapping, but a daemon that was marked down more than five times in ten minutes stays down.
 apiVersion: faultline/v2
 name: ceph-flapping-fixed
-about: a daemon that is marked down again and again gives up after a while
+about: a daemon that is repeatedly marked down eventually stays down
 topology: { partitions: 9, racks: 3, startJitter: 0s..6s, network: { latency: 500us..2ms }, inStep: true }
 protocol:
   detector:

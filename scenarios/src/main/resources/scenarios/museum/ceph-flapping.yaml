@@ -1,8 +1,9 @@
-# The port of a rack fails for heartbeats between racks. Others have its daemons marked down; these live, say so, and
-# are up again until they are missed once more. The incident is told by './faultline museum show ceph-flapping'.
+# A rack's port drops heartbeats between racks. Daemons in other racks get this rack's daemons marked down. Those are
+# alive, refute the report, and are up until they are reported again.
+# For the incident, see './faultline museum show ceph-flapping'.
 apiVersion: faultline/v2
 name: ceph-flapping
-about: daemons of a rack hear only each other; others have them marked down, and they mark themselves up again
+about: the daemons of one rack hear only each other; they are marked down and mark themselves up again
 topology: { partitions: 9, racks: 3, startJitter: 0s..6s, network: { latency: 500us..2ms }, inStep: true }
 protocol:
   detector:

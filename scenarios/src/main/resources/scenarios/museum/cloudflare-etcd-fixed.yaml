@@ -1,7 +1,7 @@
-# museum/cloudflare-etcd with the settings that etcd has by default since 3.5.
+# museum/cloudflare-etcd with etcd's defaults since 3.5.
 apiVersion: faultline/v2
 name: cloudflare-etcd-fixed
-about: members vote for no other while they hear a leader, so one broken link does not replace it
+about: members refuse to vote while they hear from a leader, so one broken link does not change the leader
 topology: { partitions: 3, network: { latency: 500us..2ms } }
 protocol:
   preset: etcd

@@ -1,9 +1,9 @@
-# A switch forwards some packets and not others. So one of three members does not hear the leader, and asks for votes;
-# the one in the middle votes for it. Then the other end does not hear the leader. The incident is told by
-# './faultline museum show cloudflare-etcd'.
+# A switch forwards some packets and drops others. One of three members cannot hear the leader and requests votes, and
+# the member in the middle votes for it. Now the former leader cannot hear the new one.
+# For the incident, see './faultline museum show cloudflare-etcd'.
 apiVersion: faultline/v2
 name: cloudflare-etcd
-about: a switch fails in part, one link of three is cut, and no leader stays
+about: a switch partially fails, one of three links is cut, and no leader lasts
 topology: { partitions: 3, network: { latency: 500us..2ms } }
 protocol:
   leadership: { kind: election, heartbeat: 100ms, timeout: 1s..2s, resign: 1s, first: n2 }

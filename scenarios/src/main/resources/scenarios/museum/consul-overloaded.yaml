@@ -1,8 +1,9 @@
-# The messages to one agent pile up on an overloaded machine. It takes others to have failed, since their answers and
-# their protests reach it too late. The incident is told by './faultline museum show consul-overloaded'.
+# Messages to one agent queue up on an overloaded machine. The agent declares others failed because their responses and
+# refutations reach it too late.
+# For the incident, see './faultline museum show consul-overloaded'.
 apiVersion: faultline/v2
 name: consul-overloaded
-about: an overloaded agent hears of others too late, and takes healthy ones to have failed
+about: an overloaded agent receives responses too late and declares healthy agents failed
 topology: { partitions: 12, startJitter: 0s..1s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: swim, heartbeat: 1s, timeout: 500ms, helpers: 3, suspicion: 4, gossip: 200ms, fanOut: 3, sync: 30s, members: partitions }

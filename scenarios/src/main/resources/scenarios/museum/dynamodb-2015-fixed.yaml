@@ -1,7 +1,7 @@
-# museum/dynamodb-2015, but storage servers have more patience.
+# museum/dynamodb-2015 with a longer timeout on the storage servers.
 apiVersion: faultline/v2
 name: dynamodb-2015-fixed
-about: storage servers wait for five seconds, so the metadata service answers all before they retry
+about: storage servers wait five seconds, so the metadata service responds to all before they retry
 topology: { partitions: 2, network: { latency: 1ms } }
 workload:
   rate: 40/s

@@ -1,9 +1,10 @@
-# The partitions are the metadata service, its clients the storage servers. For three seconds they cannot reach it, and
-# all ask at once when they can. An answer takes longer than they wait, so they ask again, and it takes longer still.
-# The incident is told by './faultline museum show dynamodb-2015'.
+# The shards are the metadata service, and the clients are the storage servers. They cannot reach the service for three
+# seconds and then all send requests at once. Responses take longer than the timeout, so the servers retry, which slows
+# the service further.
+# For the incident, see './faultline museum show dynamodb-2015'.
 apiVersion: faultline/v2
 name: dynamodb-2015
-about: membership requests time out and are repeated, and the retries keep the metadata service overloaded
+about: membership requests time out, and the retries keep the metadata service overloaded
 topology: { partitions: 2, network: { latency: 1ms } }
 workload:
   rate: 40/s

@@ -1,8 +1,9 @@
-# Of five nodes that may be master, each side of a split network takes its first one. One node is enough for that by
-# default. The incident is told by './faultline museum show elasticsearch-masters'.
+# Five nodes are master-eligible, and each side of a network split makes its first node the master. By default, one node
+# is enough to do so.
+# For the incident, see './faultline museum show elasticsearch-masters'.
 apiVersion: faultline/v2
 name: elasticsearch-masters
-about: the network splits, and each side has a master, since a single node may elect itself
+about: the network splits, and each side has a master because a single node can elect itself
 topology: { partitions: 5, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 33s, failure: 93s }

@@ -1,7 +1,7 @@
-# museum/etcd-same-timeout, but each member waits for another time.
+# museum/etcd-same-timeout with randomised election timeouts.
 apiVersion: faultline/v2
 name: etcd-same-timeout-fixed
-about: each member waits for a random time, and the first election has a leader
+about: each member has a random election timeout, and the first election produces a leader
 topology: { partitions: 3, network: { latency: 1ms } }
 protocol:
   leadership: { kind: election, heartbeat: 100ms, timeout: 1s..2s, resign: 1s }

@@ -1,8 +1,8 @@
-# Three new members start together and wait equally long. Each votes for itself, and all try again together. The
-# incident is told by './faultline museum show etcd-same-timeout'.
+# Three new members start together with the same election timeout. Each votes for itself, and all retry together.
+# For the incident, see './faultline museum show etcd-same-timeout'.
 apiVersion: faultline/v2
 name: etcd-same-timeout
-about: new members wait equally long, so their votes are split in each election, and there is no leader
+about: new members have the same election timeout, so every election ends in a split vote
 topology: { partitions: 3, network: { latency: 1ms } }
 protocol:
   leadership: { kind: election, heartbeat: 100ms, timeout: 1s, resign: 1s }

@@ -1,7 +1,7 @@
-# museum/geode-49-percent, but it takes more than half.
+# museum/geode-49-percent, but a quorum requires more than half.
 apiVersion: faultline/v2
 name: geode-49-percent-fixed
-about: half is no majority, so neither half of a split network goes on without the other
+about: half is not a majority, so neither half of a split network continues alone
 topology: { partitions: 4, startJitter: 0ms..400ms, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }

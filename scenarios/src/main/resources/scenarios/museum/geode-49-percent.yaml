@@ -1,8 +1,8 @@
-# Two of four members can go on without the others, and so can the other two. The incident is told by './faultline
-# museum show geode-49-percent'.
+# Two of four members can continue without the others, and so can the other two.
+# For the incident, see './faultline museum show geode-49-percent'.
 apiVersion: faultline/v2
 name: geode-49-percent
-about: half of the members is enough to go on, so both halves of a split network do
+about: half of the members are a quorum, so both halves of a split network continue
 topology: { partitions: 4, startJitter: 0ms..400ms, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }

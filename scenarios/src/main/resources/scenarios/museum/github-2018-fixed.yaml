@@ -1,7 +1,7 @@
-# museum/github-2018, but nothing is promoted across the border of a region.
+# museum/github-2018 without cross-region promotion.
 apiVersion: faultline/v2
 name: github-2018-fixed
-about: no replica takes over for a whole region, so writes wait for 43 seconds, and none is lost
+about: replicas do not take over for a whole region, so writes wait 43 seconds and none is lost
 topology:
   partitions: 6
   regions: [east, west]

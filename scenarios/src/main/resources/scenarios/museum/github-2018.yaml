@@ -1,9 +1,9 @@
-# The site with the primaries is cut off for 43 seconds. Those that look after the databases are a majority without it,
-# and have others take over, across the country. The last writes had not arrived there yet. The incident is told by
-# './faultline museum show github-2018'.
+# The site with the primaries is cut off for 43 seconds. The nodes that manage the databases have a majority without
+# that site and promote replicas across the country, which have not yet received the latest writes.
+# For the incident, see './faultline museum show github-2018'.
 apiVersion: faultline/v2
 name: github-2018
-about: the site of the primaries is cut off for 43 seconds, and replicas take over that lack the last writes
+about: the site with the primaries is cut off for 43 seconds, and replicas that lack the latest writes take over
 topology:
   partitions: 6
   regions: [east, west]

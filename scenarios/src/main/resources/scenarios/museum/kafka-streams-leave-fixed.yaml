@@ -1,7 +1,7 @@
-# museum/kafka-streams-leave, but the others know at once that an instance has ended.
+# museum/kafka-streams-leave, but the group learns immediately that an instance has stopped.
 apiVersion: faultline/v2
 name: kafka-streams-leave-fixed
-about: the others know at once that an instance of a stream processor has ended, and one of them does its task
+about: the group learns immediately that a stream processor instance has stopped, and another instance takes over its task
 topology: { partitions: 3, network: { latency: 1ms } }
 protocol:
   detector: { kind: connections, silence: { kind: heartbeat-timeout, heartbeat: 3s, suspect: 45s, failure: 45s } }

@@ -1,8 +1,9 @@
-# The partitions are instances of an application, each with a task. An instance that ends does not say that it leaves, so
-# the others wait for the end of its session. The incident is told by './faultline museum show kafka-streams-leave'.
+# The shards are instances of an application, each with one task. An instance that stops does not notify the group, so
+# the others wait for its session to expire.
+# For the incident, see './faultline museum show kafka-streams-leave'.
 apiVersion: faultline/v2
 name: kafka-streams-leave
-about: an instance of a stream processor ends without saying so, and its task stands still for 45 seconds
+about: a stream processor instance stops without notifying its group, and its task stalls for 45 seconds
 topology: { partitions: 3, network: { latency: 1ms } }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 3s, suspect: 45s, failure: 45s }

@@ -1,7 +1,7 @@
-# museum/kafka-zookeeper, with the time-out that is the default since KIP-537.
+# museum/kafka-zookeeper with the default timeout since KIP-537.
 apiVersion: faultline/v2
 name: kafka-zookeeper-fixed
-about: sessions are longer than the disturbances of the network, so brokers keep them
+about: the session timeout outlasts the network disruptions, so brokers keep their sessions
 topology: { partitions: 6, startJitter: 0s..2s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: session, heartbeat: 2s, timeout: 18s, tick: 2s }

@@ -1,8 +1,9 @@
-# The partitions are brokers, the coordinator is ZooKeeper. Now and then a broker does not reach it for about ten
-# seconds; in the end, one really dies. The incident is told by './faultline museum show kafka-zookeeper'.
+# The shards are brokers, and the coordinator is ZooKeeper. Occasionally a broker cannot reach ZooKeeper for about ten
+# seconds. At the end, one broker really crashes.
+# For the incident, see './faultline museum show kafka-zookeeper'.
 apiVersion: faultline/v2
 name: kafka-zookeeper
-about: the network fails for some seconds now and then, and healthy brokers lose their sessions with ZooKeeper
+about: the network occasionally fails for several seconds, and healthy brokers lose their ZooKeeper sessions
 topology: { partitions: 6, startJitter: 0s..2s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: session, heartbeat: 2s, timeout: 6s, tick: 2s }

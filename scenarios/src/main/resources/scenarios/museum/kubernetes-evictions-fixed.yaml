@@ -1,7 +1,7 @@
-# museum/kubernetes-evictions, but nothing is evicted while most nodes are ill.
+# museum/kubernetes-evictions, but nothing is evicted while most nodes appear unhealthy.
 apiVersion: faultline/v2
 name: kubernetes-evictions-fixed
-about: pods stay where they are while most nodes seem to be gone
+about: no pods are evicted while most nodes appear to be down
 topology: { partitions: 12, startJitter: 0s..10s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   preset: kubernetes

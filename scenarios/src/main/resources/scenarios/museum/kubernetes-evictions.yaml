@@ -1,8 +1,8 @@
-# Heartbeats of all nodes are lost on the way to the API server. All nodes are well, and so are their pods. The
-# incident is told by './faultline museum show kubernetes-evictions'.
+# Heartbeats from all nodes to the API server are lost. All nodes and their pods are healthy.
+# For the incident, see './faultline museum show kubernetes-evictions'.
 apiVersion: faultline/v2
 name: kubernetes-evictions
-about: no node reaches the API server, and pods of healthy nodes are evicted, one node after the other
+about: no node can reach the API server, and the pods of healthy nodes are evicted one node at a time
 topology: { partitions: 12, startJitter: 0s..10s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   preset: kubernetes

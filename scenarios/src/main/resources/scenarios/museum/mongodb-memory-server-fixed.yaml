@@ -1,7 +1,7 @@
-# museum/mongodb-memory-server, with the time-out that is the default of MongoDB.
+# museum/mongodb-memory-server with MongoDB's default timeout.
 apiVersion: faultline/v2
 name: mongodb-memory-server-fixed
-about: ten seconds without the primary start an election, so a busy machine causes none
+about: the election timeout is ten seconds, so a busy machine causes no elections
 topology: { partitions: 3, network: { latency: 100us..1ms } }
 protocol:
   preset: mongodb

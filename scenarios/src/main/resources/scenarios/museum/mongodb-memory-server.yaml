@@ -1,9 +1,9 @@
-# Tests share a busy machine, and the primary stands still for up to some seconds now and then; in the end, it really
-# dies. The period of heartbeats stands for all signs of life of a primary. The incident is told by './faultline
-# museum show mongodb-memory-server'.
+# Tests share a busy machine, and the primary occasionally pauses for up to several seconds. At the end, it really
+# crashes. The heartbeat interval represents all signs of life from the primary.
+# For the incident, see './faultline museum show mongodb-memory-server'.
 apiVersion: faultline/v2
 name: mongodb-memory-server
-about: half a second without the primary starts an election, which a busy machine causes again and again
+about: the election timeout is half a second, so a busy machine causes repeated elections
 topology: { partitions: 3, network: { latency: 100us..1ms } }
 protocol:
   preset: mongodb

@@ -1,7 +1,7 @@
-# museum/openshift-azure, with the times that OpenShift has for etcd on Azure.
+# museum/openshift-azure with OpenShift's etcd timings for Azure.
 apiVersion: faultline/v2
 name: openshift-azure-fixed
-about: election time-outs are longer than the delays of the network, so etcd keeps its leader
+about: election timeouts are longer than the network delays, so etcd keeps its leader
 topology: { partitions: 3, network: { latency: 12ms..30ms } }
 protocol:
   leadership: { kind: election, heartbeat: 500ms, timeout: 2500ms..5s, loyalty: 1s, resign: 2500ms, first: n0 }

@@ -1,8 +1,9 @@
-# What the leader sends is held up for two seconds now and then; in the end, it really dies. etcd asked for no
-# pre-vote then. The incident is told by './faultline museum show openshift-azure'.
+# The leader's messages are occasionally delayed by two seconds. At the end, it really crashes. etcd did not use
+# pre-vote at the time.
+# For the incident, see './faultline museum show openshift-azure'.
 apiVersion: faultline/v2
 name: openshift-azure
-about: messages are held up for two seconds now and then, and etcd elects another leader each time
+about: messages are occasionally delayed by two seconds, and etcd elects a new leader each time
 topology: { partitions: 3, network: { latency: 12ms..30ms } }
 protocol:
   leadership: { kind: election, heartbeat: 100ms, timeout: 1s..2s, loyalty: 1s, resign: 1s, first: n0 }

@@ -1,7 +1,7 @@
-# museum/orleans-told-dead, with the times that were the default until 2019.
+# museum/orleans-told-dead with the default timings from before the 2019 change.
 apiVersion: faultline/v2
 name: orleans-told-dead-fixed
-about: silos have ten seconds to answer, so a late one is not declared dead
+about: silos have ten seconds to respond, so a slow silo is not declared dead
 topology: { partitions: 8, startJitter: 0s..5s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   preset: { kind: orleans, ProbeTimeout: 10s }

@@ -1,8 +1,9 @@
-# For forty seconds a silo answers each probe six to eight seconds late. Others take it to be dead after three probes;
-# it reads that, and stops. The incident is told by './faultline museum show orleans-told-dead'.
+# For forty seconds, a silo responds to each probe six to eight seconds late. The others declare it dead after three
+# probes; it reads that declaration and stops.
+# For the incident, see './faultline museum show orleans-told-dead'.
 apiVersion: faultline/v2
 name: orleans-told-dead
-about: a silo answers some seconds late, is declared dead, and stops itself
+about: a silo responds several seconds late, is declared dead and stops itself
 topology: { partitions: 8, startJitter: 0s..5s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   preset: orleans

@@ -1,7 +1,7 @@
-# museum/patroni-ttl, but the lock lasts for the thirty seconds that are its default.
+# museum/patroni-ttl with the default lock lifetime of thirty seconds.
 apiVersion: faultline/v2
 name: patroni-ttl-fixed
-about: the lock of the leader lasts longer than its pauses, so there is no failover
+about: the leader lock outlasts the leader's pauses, so there is no failover
 topology: { partitions: 3, network: { latency: 500us..2ms } }
 protocol:
   leadership: { kind: lease, lasts: 30s, valid: 20s, renew: 1s, ask: 1s, first: n0 }

@@ -1,8 +1,8 @@
-# The leader stands still for some seconds now and then. Its lock lasts for three. The incident is told by
-# './faultline museum show patroni-ttl'.
+# The leader occasionally pauses for several seconds, and its lock expires after three.
+# For the incident, see './faultline museum show patroni-ttl'.
 apiVersion: faultline/v2
 name: patroni-ttl
-about: the lock of the leader lasts for three seconds, so each short pause is a failover
+about: the leader lock expires after three seconds, so every short pause causes a failover
 topology: { partitions: 3, network: { latency: 500us..2ms }, inStep: true }
 protocol:
   leadership: { kind: lease, lasts: 3s, valid: 2s, renew: 1s, ask: 1s, first: n0 }

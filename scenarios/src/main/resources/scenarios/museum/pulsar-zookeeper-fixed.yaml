@@ -1,7 +1,7 @@
-# museum/pulsar-zookeeper, with the time-out of thirty seconds.
+# museum/pulsar-zookeeper with a thirty-second timeout.
 apiVersion: faultline/v2
 name: pulsar-zookeeper-fixed
-about: sessions are longer than the garbage collections of ZooKeeper, so none ends
+about: the session timeout outlasts ZooKeeper's garbage collection pauses, so no session expires
 topology: { partitions: 6, startJitter: 0s..2s, network: { latency: 1ms..5ms } }
 protocol:
   detector: { kind: session, heartbeat: 1600ms, timeout: 30s, tick: 2s }

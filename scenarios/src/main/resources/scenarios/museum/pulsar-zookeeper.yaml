@@ -1,8 +1,8 @@
-# The coordinator is ZooKeeper, which stands still for a garbage collection once a minute. The incident is told by
-# './faultline museum show pulsar-zookeeper'.
+# The coordinator is ZooKeeper, which pauses for garbage collection once a minute.
+# For the incident, see './faultline museum show pulsar-zookeeper'.
 apiVersion: faultline/v2
 name: pulsar-zookeeper
-about: all sessions end when ZooKeeper pauses for a garbage collection
+about: all sessions expire when ZooKeeper pauses for garbage collection
 topology: { partitions: 6, startJitter: 0s..2s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: session, heartbeat: 1600ms, timeout: 5s, tick: 2s }

@@ -1,7 +1,7 @@
-# museum/rabbitmq-one-link, but a node that sees a majority goes on.
+# museum/rabbitmq-one-link, but a node that sees a majority keeps running.
 apiVersion: faultline/v2
 name: rabbitmq-one-link-fixed
-about: each node sees four of seven when a link is cut, so none pauses
+about: every node still sees a majority of the seven nodes when a link is cut, so none pauses
 topology: { partitions: 7, startJitter: 0s..15s, network: { latency: 1ms..5ms } }
 protocol:
   preset: rabbitmq

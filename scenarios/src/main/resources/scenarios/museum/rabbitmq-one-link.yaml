@@ -1,6 +1,6 @@
-# Three, two and two nodes are in three sites, and the first two sites lose their link. A node that misses another one
-# pauses until all are back, even if it sees a majority. The incident is told by './faultline museum show
-# rabbitmq-one-link'.
+# Three sites have three, two and two nodes, and the link between the first two sites fails. A node that cannot reach
+# another pauses until all are back, even if it sees a majority.
+# For the incident, see './faultline museum show rabbitmq-one-link'.
 apiVersion: faultline/v2
 name: rabbitmq-one-link
 about: one link between two of three sites is cut, and five of seven nodes pause

@@ -1,7 +1,7 @@
-# museum/redis-cluster-votes, but votes count for ten times the time-out of a node.
+# museum/redis-cluster-votes, but votes stay valid for ten times the node timeout.
 apiVersion: faultline/v2
 name: redis-cluster-votes-fixed
-about: votes against a failed master count for long enough to make a majority
+about: votes against a failed master stay valid long enough to form a majority
 topology: { partitions: 24, startJitter: 0s..7500ms, network: { latency: 500us..2ms, retransmit: 1h }, inStep: true }
 protocol:
   preset: redis-cluster

@@ -1,8 +1,9 @@
-# A master tells another one whom it misses in a message that has room for few nodes. So of sixteen votes one arrives,
-# and none is sent again. The incident is told by './faultline museum show redis-cluster-votes'.
+# Masters report unreachable nodes in messages that have room for only a few nodes. So one vote in sixteen arrives, and
+# none is retransmitted.
+# For the incident, see './faultline museum show redis-cluster-votes'.
 apiVersion: faultline/v2
 name: redis-cluster-votes
-about: a master is down, and votes against it expire before there is a majority of them
+about: a master is down, and the votes against it expire before they form a majority
 topology: { partitions: 24, startJitter: 0s..7500ms, network: { latency: 500us..2ms, retransmit: 1h }, inStep: true }
 protocol:
   preset: redis-cluster

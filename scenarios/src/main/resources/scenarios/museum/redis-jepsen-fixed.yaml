@@ -1,4 +1,4 @@
-# museum/redis-jepsen, but a node that does not hear from a majority takes no requests.
+# museum/redis-jepsen, but a node that does not hear from a majority refuses requests.
 apiVersion: faultline/v2
 name: redis-jepsen-fixed
 about: a primary without a majority stops before another one takes over

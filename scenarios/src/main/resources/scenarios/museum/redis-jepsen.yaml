@@ -1,8 +1,9 @@
-# A primary is cut off with another node and some of the clients. The others have a replica take over; the primary
-# takes writes all the same. The incident is told by './faultline museum show redis-jepsen'.
+# A primary is cut off together with one other node and some clients. The other side promotes a replica, while the old
+# primary keeps accepting writes.
+# For the incident, see './faultline museum show redis-jepsen'.
 apiVersion: faultline/v2
 name: redis-jepsen
-about: a primary is cut off with some clients, another one takes over, and both take writes
+about: a primary is cut off with some clients, a replica takes over, and both accept writes
 topology: { partitions: 5, buckets: { count: 5, replicas: 2, lag: 100ms }, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 5s, failure: 5s }

@@ -1,7 +1,7 @@
-# museum/redis-sentinel, with two seconds.
+# museum/redis-sentinel with a two-second timeout.
 apiVersion: faultline/v2
 name: redis-sentinel-fixed
-about: the time-out is longer than masters are busy, so there is no failover
+about: the timeout outlasts the masters' busy periods, so there is no failover
 params: { down: 2s }
 topology: { partitions: 3, buckets: { count: 3, replicas: 2, lag: 100ms }, network: { latency: 500us..2ms } }
 protocol:

@@ -1,8 +1,8 @@
-# Each instance is busy for about a second now and then; in the end, one really dies. The incident is told by
-# './faultline museum show redis-sentinel'.
+# Each instance is occasionally busy for about a second. At the end, one really crashes.
+# For the incident, see './faultline museum show redis-sentinel'.
 apiVersion: faultline/v2
 name: redis-sentinel
-about: half a second without an answer is a failover, and healthy masters are busy for longer
+about: half a second without a response triggers a failover, and healthy masters are busy for longer than that
 params: { down: 500ms }
 topology: { partitions: 3, buckets: { count: 3, replicas: 2, lag: 100ms }, network: { latency: 500us..2ms } }
 protocol:

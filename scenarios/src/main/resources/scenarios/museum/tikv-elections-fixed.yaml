@@ -1,7 +1,7 @@
-# museum/tikv-elections, with the times that TiKV has since then.
+# museum/tikv-elections with the timings that TiKV adopted afterwards.
 apiVersion: faultline/v2
 name: tikv-elections-fixed
-about: members wait for a slow leader for at least five seconds, so it is not replaced
+about: members wait at least five seconds for a slow leader, so it is not replaced
 topology: { partitions: 3, network: { latency: 500us..2ms } }
 protocol:
   leadership: { kind: election, heartbeat: 1s, timeout: 5s..10s, resign: 5s, first: n0 }

@@ -1,8 +1,8 @@
-# The leader is slow for three to four seconds now and then; in the end, it really dies. The incident is told by
-# './faultline museum show tikv-elections'.
+# The leader is occasionally slow for three to four seconds. At the end, it really crashes.
+# For the incident, see './faultline museum show tikv-elections'.
 apiVersion: faultline/v2
 name: tikv-elections
-about: a leader is slow for some seconds, and is replaced at once each time
+about: a leader is occasionally slow for a few seconds and is replaced each time
 topology: { partitions: 3, network: { latency: 500us..2ms } }
 protocol:
   leadership: { kind: election, heartbeat: 300ms, timeout: 1500ms..3s, resign: 1500ms, first: n0 }

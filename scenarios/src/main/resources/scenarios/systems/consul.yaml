@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: consul
-about: shards whose replicas take over when Consul says that an agent has failed
+about: shards whose replicas take over when Consul declares an agent failed
 topology:
   partitions: 30
   nodes: 10
@@ -17,7 +17,7 @@ faults:
     crash: { nodes: [n4] }
   - during: 3m..5m
     zone-outage: { zones: [z2] }
-  - during: 6m..8m # a slow night
+  - during: 6m..8m # a period of slowness
     flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   always: [no-false-failure]

@@ -15,7 +15,7 @@ faults:
     crash: { nodes: { role: coordinator } }
   - during: 3m..5m
     zone-outage: { zones: [z2] }
-  - during: 6m..8m # a slow night
+  - during: 6m..8m # a period of slowness
     flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   never: [split-brain]

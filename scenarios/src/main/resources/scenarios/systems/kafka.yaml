@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: kafka
-about: partitions of Kafka, whose replicas lead when the lease of a broker is over
+about: Kafka partitions whose replicas take over when a broker's lease expires
 topology:
   partitions: 30
   nodes: 10
@@ -17,7 +17,7 @@ faults:
     crash: { nodes: [n4] }
   - during: 3m..5m
     zone-outage: { zones: [z2] }
-  - during: 6m..8m # a slow night
+  - during: 6m..8m # a period of slowness
     flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   always: [no-false-failure]

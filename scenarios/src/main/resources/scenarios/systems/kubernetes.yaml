@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: kubernetes
-about: pods on nodes of Kubernetes, which are moved when their node was unreachable for five minutes
+about: Kubernetes pods that are moved after their node has been unreachable for five minutes
 topology:
   partitions: 30
   nodes: 10
@@ -16,7 +16,7 @@ faults:
     crash: { nodes: [n4] }
   - during: 5m..13m
     zone-outage: { zones: [z2] }
-  - during: 14m..16m # a slow night
+  - during: 14m..16m # a period of slowness
     flapping: { nodes: { mode: all }, down: 1500ms, up: 10s..30s, by: pause }
 expect:
   always: [no-false-failure]

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-01-confirming
-about: two reports make a suspect, half a second without contradiction makes a failure, and recovery takes 225 ms
+about: a shard is suspected after two reports, declared failed half a second later, and recovered in 225 ms
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

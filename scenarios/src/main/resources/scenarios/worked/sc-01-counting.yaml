@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-01-counting
-about: the first report makes a suspect and the second a failure, with no clock in between
+about: a shard is suspected after the first report and declared failed after the second, with no timer involved
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

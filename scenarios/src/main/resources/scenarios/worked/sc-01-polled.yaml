@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-01-polled
-about: a confirmation that is looked at once a second comes half a second later than the exact one
+about: polling once a second confirms a failure half a second later than an exact timer
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms, poll: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-02-fourth-request
-about: four recoveries share three slots; the fourth waits, and gets one as soon as it is free
+about: four recoveries share three slots; the fourth waits and gets the first slot that is freed
 topology: { partitions: 9 }
 protocol:
   suspicion: { policy: counting }

@@ -1,8 +1,8 @@
-# P1 waits from 10 ms to 60 ms. Who fails at 60 ms still counts it as being in progress, since reports
-# come before time-outs; P3, later, finds P2, which recovers, and P1, which has asked again.
+# P1 waits from 10 ms to 60 ms. A shard that fails at 60 ms still counts P1 as in progress, because reports are
+# processed before timeouts. Later, P3 finds P2 recovering and P1 queued again.
 apiVersion: faultline/v2
 name: sc-02-gives-up
-about: a recovery that has waited too long for its turn is in progress no more, and comes back when a partition is healthy again
+about: a recovery that times out waiting for a slot no longer counts as in progress, and is retried when a shard becomes healthy
 topology: { partitions: 9 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-02-refused
-about: a second recovery of a partition that is being recovered is refused at once instead of queued
+about: a second recovery request for a recovering shard is refused immediately instead of queued
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,7 +1,7 @@
-# The recovery of P0 fails, so that it is left to an operator, who is impatient.
+# P0's recovery fails and is escalated to an operator, who requests it repeatedly.
 apiVersion: faultline/v2
 name: sc-02-ten-requests
-about: of ten requests to recover one shard at one instant, one is granted and nine are refused
+about: of ten simultaneous requests to recover one shard, one is granted and nine are refused
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

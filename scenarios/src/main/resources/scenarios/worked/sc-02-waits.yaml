@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-02-waits
-about: with one slot a second recovery waits until the first one is over
+about: with one slot, a second recovery waits until the first has finished
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

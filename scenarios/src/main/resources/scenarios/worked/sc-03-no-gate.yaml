@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-03-no-gate
-about: recoveries that share nothing go through the same phases at the same times, even if no partition is left
+about: independent recoveries pass through the same phases at the same times, even if no healthy shard is left
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

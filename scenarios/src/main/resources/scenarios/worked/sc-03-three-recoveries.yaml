@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-03-three-recoveries
-about: three partitions fail at once and two may recover at a time; the third one waits for its turn
+about: three shards fail at once and two may recover at a time, so the third waits
 topology: { partitions: 7 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-04-in-order-of-rank
-about: partitions that fail at one instant recover in order of rank, in whatever order they were reported
+about: shards that fail simultaneously recover in rank order, regardless of the order of the reports
 topology: { partitions: 7 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

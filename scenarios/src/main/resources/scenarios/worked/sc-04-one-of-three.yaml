@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-04-one-of-three
-about: one of three partitions fails and recovers, and nothing is said of the other two
+about: one of three shards fails and recovers, and nothing is reported about the other two
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

@@ -1,7 +1,7 @@
-# Once P0 is back, one of four is healthy and nothing is in progress, so P1 waits for good.
+# Once P0 is back, one of four shards is healthy and no recovery is in progress, so P1 waits forever.
 apiVersion: faultline/v2
 name: sc-05-half-lost
-about: of four partitions all fail within 100 ms, only the first comes back, and the rest is stuck or left to an operator
+about: all four shards fail within 100 ms; only the first recovers, and the rest are stuck or escalated to an operator
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-05-no-gate
-about: four failures within 100 ms and nothing that holds recoveries back, so each takes its 225 ms
+about: four shards fail within 100 ms and recoveries are not limited, so each takes 225 ms
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: counting }

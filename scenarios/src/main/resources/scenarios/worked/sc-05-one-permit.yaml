@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-05-one-permit
-about: with one slot recoveries follow each other, and operations are paused anew for each of them
+about: with one slot, recoveries run in sequence, and operations are paused again for each
 topology: { partitions: 9 }
 protocol:
   suspicion: { policy: counting }

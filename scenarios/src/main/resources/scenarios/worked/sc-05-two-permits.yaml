@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-05-two-permits
-about: four of nine shards fail within 100 ms; the quorum stands, and two recoveries wait for a slot
+about: four of nine shards fail within 100 ms; the quorum holds, and two recoveries wait for a slot
 topology: { partitions: 9 }
 protocol:
   suspicion: { policy: counting }

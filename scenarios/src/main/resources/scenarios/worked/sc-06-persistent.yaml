@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-06-persistent
-about: a recovery that fails every time is left to an operator after three attempts, and the partition stays failed
+about: a recovery that always fails is escalated to an operator after three attempts, and the shard stays failed
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-06-transient
-about: a sign of life between two reports keeps them from adding up, and a recovery that fails twice succeeds on its last attempt
+about: a sign of life between two reports resets the count, and a recovery that fails twice succeeds on its last attempt
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

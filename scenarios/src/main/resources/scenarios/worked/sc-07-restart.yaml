@@ -1,7 +1,7 @@
-# The restart comes before the phase of P1 that ends at the same instant, so it begins anew.
+# The restart is processed before P1's phase that ends at the same instant, so the recovery starts over.
 apiVersion: faultline/v2
 name: sc-07-restart
-about: a recovery is broken off and begun again, and the one beside it does not notice
+about: a recovery is aborted and restarted without affecting a concurrent recovery
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-09-boundary
-about: suspicion that has stood for a nanosecond less than the confirmation time is no failure yet
+about: a suspicion that is one nanosecond short of the confirmation time is not yet a failure
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

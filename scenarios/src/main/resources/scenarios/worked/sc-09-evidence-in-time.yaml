@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-09-evidence-in-time
-about: a sign of life at the very end of the confirmation time still saves the partition
+about: a sign of life at the very end of the confirmation time still clears the suspicion
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

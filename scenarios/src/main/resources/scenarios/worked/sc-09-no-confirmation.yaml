@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-09-no-confirmation
-about: without a confirmation time failure follows suspicion at the same instant, but still after it
+about: with no confirmation time, a shard is suspected and then declared failed at the same instant
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 0ms }

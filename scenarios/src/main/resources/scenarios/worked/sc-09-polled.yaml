@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-09-polled
-about: suspicion that is looked at every three seconds becomes one failure, at the first look after it has stood long enough
+about: a suspicion that is polled every three seconds is confirmed once, at the first poll after the confirmation time
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s, poll: 3s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-10-livelock
-about: queued recoveries wait for a quorum which only they could restore, until an operator heals one shard
+about: queued recoveries wait for a quorum that only they could restore, until an operator heals one shard
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-11-gives-up
-about: where recovery must not go ahead with operations in flight, it fails and tries again until they are done
+about: a recovery that must not proceed with operations in flight fails and retries until they finish
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-11-goes-ahead
-about: an operation in flight outlasts the pause, so recovery goes ahead and says that its result may be inconsistent
+about: an in-flight operation outlasts the pause, so recovery proceeds and reports that its result may be inconsistent
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }
@@ -18,7 +18,7 @@ script:
   - at: 5800ms
     operation: { partition: P1, service: 1ms }
 expect:
-  breaks: [redistribution-at-rest] # P0 has not come to rest, which is the point
+  breaks: [redistribution-at-rest] # intended: P0 is not quiescent
   observed:
     - { at: 550ms, status-changed: { partition: P2, to: failed } }
     - { at: 550ms, paused: {} }

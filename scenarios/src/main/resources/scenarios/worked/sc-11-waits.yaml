@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-11-waits
-about: an operation in flight ends in time, and recovery begins when it has
+about: an in-flight operation finishes in time, and recovery starts right after it
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-12-halves
-about: six partitions are split into halves, neither of which is a quorum, so no client is served
+about: six shards are split into two halves, neither of which is a quorum, so no client is served
 topology: { partitions: 6 }
 protocol:
   handlers: { A: n0, B: n3 }

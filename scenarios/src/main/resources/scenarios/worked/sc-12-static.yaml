@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-12-static
-about: two handlers on both sides of a split network count all five partitions, so only one of them finds a quorum
+about: the handlers on both sides of a network split count all five shards, so only one has a quorum
 topology: { partitions: 5 }
 protocol:
   handlers: { A: n0, B: n3 }

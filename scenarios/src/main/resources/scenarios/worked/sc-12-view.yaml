@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-12-view
-about: the same split, but failed partitions no longer count, and both sides believe to be the quorum
+about: failed shards do not count towards the quorum, so both sides of a network split claim one
 topology: { partitions: 5 }
 protocol:
   census: { denominator: view }
@@ -19,7 +19,7 @@ script:
   - at: 6s
     confirm: { partitions: [P0, P1, P2], by: B }
 expect:
-  breaks: [no-split-brain] # this is what a quorum of the view leads to
+  breaks: [no-split-brain] # the consequence of computing the quorum over the view
   never: [partition-suspected]
   observed:
     - { at: 1s, handlers-parted: { one: A, other: B } }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-13-election
-about: a leader is lost 300 ms after its election, when there may be no other; then nobody leads until something is registered
+about: a leader is lost 300 ms after its election, too early for another one; there is no leader until the next registration
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-13-rounds
-about: a member crashes; those who watch it accuse it a round later, and 700 ms after the crash it is in no view any more
+about: a member crashes, its watchers accuse it one round later, and 700 ms after the crash it has left every view
 topology: { partitions: 5 }
 protocol:
   detector: { kind: views, round: 100ms }

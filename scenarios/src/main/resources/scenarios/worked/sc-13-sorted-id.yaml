@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-13-sorted-id
-about: members derive their leader from the view; when it leaves, the next one sends the registry to all
+about: members derive the leader from the view; when the leader leaves, its successor broadcasts the registry
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms, stability: 300ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-14-cut-legacy
-about: the answer is lost, so the owner takes the bucket back, which has two owners from then on
+about: a handover response is lost, so the owner takes the bucket back, leaving it with two owners
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: { policy: restore-on-timeout } }
 phases: { chaos: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-14-cut
-about: the promise is lost, so the owner keeps the bucket, and the other partition is in doubt until it can ask
+about: the response to a prepare is lost, so the owner keeps the bucket, and the other shard is in doubt until it can ask
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: {} }
 phases: { chaos: 1s }

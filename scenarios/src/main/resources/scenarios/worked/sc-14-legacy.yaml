@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-14-legacy
-about: an owner that hands a bucket over without waiting for an answer needs half as long
+about: a handover that does not wait for a response takes half as long as two-phase commit
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: { policy: restore-on-timeout } }
 phases: { chaos: 1s }

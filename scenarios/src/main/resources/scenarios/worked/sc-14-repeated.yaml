@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-14-repeated
-about: a request that comes again is not carried out again
+about: a duplicate request is not executed again
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: {} }
 phases: { chaos: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-14-there-and-back
-about: a bucket that has come back can be handed over again at once
+about: a bucket that has returned to its owner can be handed over again immediately
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: {} }
 phases: { chaos: 1s }

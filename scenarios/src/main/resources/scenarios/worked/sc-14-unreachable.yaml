@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-14-unreachable
-about: the other partition cannot be reached at first; a later attempt succeeds
+about: the destination shard of a handover is unreachable at first; a later attempt succeeds
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: {} }
 phases: { chaos: 1s }

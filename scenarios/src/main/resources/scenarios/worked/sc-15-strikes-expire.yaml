@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-15-strikes-expire
-about: with a retention of five minutes, three strikes in seven minutes are not enough
+about: strikes expire after five minutes, so three strikes in seven minutes do not exclude a peer
 topology: { partitions: 5, network: { latency: 0ms }, inStep: true }
 protocol:
   peers: { retention: 5m }

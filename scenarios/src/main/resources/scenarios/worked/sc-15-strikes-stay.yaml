@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-15-strikes-stay
-about: without a retention, strikes count for ever
+about: without a retention period, strikes never expire
 topology: { partitions: 5, network: { latency: 0ms }, inStep: true }
 protocol:
   peers: {}

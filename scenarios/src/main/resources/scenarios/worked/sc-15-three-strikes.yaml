@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-15-three-strikes
-about: a peer that has cheated three times is excluded by all others, once
+about: a peer that has cheated three times is excluded by all others, exactly once
 topology: { partitions: 5, network: { latency: 0ms }, inStep: true }
 protocol:
   peers: {}

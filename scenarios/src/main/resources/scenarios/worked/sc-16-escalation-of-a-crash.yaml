@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-16-escalation-of-a-crash
-about: a peer cannot reconnect to a crashed one, tries stronger remedies, and ends with a rollback
+about: a peer cannot reconnect to a crashed peer, escalates to stronger remedies and finally rolls back
 topology: { partitions: 5, network: { latency: 0ms }, inStep: true }
 protocol:
   peers: {}

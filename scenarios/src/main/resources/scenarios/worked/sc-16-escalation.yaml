@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-16-escalation
-about: no remedy ever ends, so a peer tries the next one every five minutes, and gives up after three
+about: no remedy ever completes, so a peer tries the next one every five minutes and gives up after three remedies
 topology: { partitions: 5, network: { latency: 0ms }, inStep: true }
 protocol:
   peers: {}

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-17-corrupt
-about: a corrupt checkpoint makes all useless that are based on it
+about: a corrupt checkpoint invalidates all checkpoints that are based on it
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

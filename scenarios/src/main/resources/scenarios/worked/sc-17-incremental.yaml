@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-17-incremental
-about: three of four checkpoints hold what has changed only, and are read one after another
+about: three of four checkpoints are incremental and are restored in sequence
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

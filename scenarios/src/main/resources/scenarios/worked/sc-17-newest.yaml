@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-17-newest
-about: a partition that crashes loses what it did since its last checkpoint
+about: a crashed shard loses the work since its last checkpoint
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

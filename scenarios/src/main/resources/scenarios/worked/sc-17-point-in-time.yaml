@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-17-point-in-time
-about: an operator wants the state as it was at a time, and gets the newest checkpoint that is not younger
+about: an operator requests the state at a point in time and gets the latest checkpoint at or before that time
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

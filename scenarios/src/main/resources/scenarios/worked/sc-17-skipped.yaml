@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-17-skipped
-about: writing takes longer than the interval, so every other checkpoint is skipped, and more is lost
+about: writing a checkpoint takes longer than the interval, so every other one is skipped and more work is lost
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-17-worst-case
-about: a crash at the very instant at which a checkpoint would become durable loses the interval and the time to write
+about: a crash at the instant a checkpoint would become durable loses the interval plus the write time
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 5s, check: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-18-closes
-about: a recovery keeps a healthy partition from serving; its clients stop asking after five failures, and go on after three trials
+about: a recovery keeps a healthy shard from serving; circuit breakers open after five failures and close after three trial requests
 topology: { partitions: 3, network: { latency: 0ms } }
 protocol:
   suspicion: { policy: counting }

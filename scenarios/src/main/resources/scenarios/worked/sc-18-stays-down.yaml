@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-18-stays-down
-about: the first trial of a circuit breaker fails, and it is open for another minute
+about: a circuit breaker's first trial request fails, so it stays open for another minute
 topology: { partitions: 3, network: { latency: 0ms } }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-19-cooldown
-about: the standby that took over crashes, too, and the next takes over only five minutes after it did
+about: the promoted standby crashes too, and the next one takes over only five minutes after the first promotion
 topology: { partitions: 3, network: { latency: 0ms }, buckets: { count: 3 }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 5s, suspect: 9s, failure: 14s, check: 5s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-19-failover
-about: a standby serves 18 s after the crash of an owner, without what was written in the last two seconds
+about: a standby takes over 18 s after the owner crashes, and the last two seconds of writes are lost
 topology: { partitions: 3, network: { latency: 0ms }, buckets: { count: 3, lag: 2s }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 5s, suspect: 9s, failure: 14s, check: 5s }

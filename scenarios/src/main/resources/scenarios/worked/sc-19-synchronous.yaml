@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-19-synchronous
-about: the same crash loses nothing if a write counts only when the standby has it
+about: with synchronous replication, a failover loses no writes
 topology: { partitions: 3, network: { latency: 0ms }, buckets: { count: 3 }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 5s, suspect: 9s, failure: 14s, check: 5s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-19-unfenced
-about: a primary that was only paused serves again, beside the standby that has taken over
+about: a primary that was only paused serves again alongside the promoted standby
 topology: { partitions: 3, network: { latency: 0ms }, buckets: { count: 3 }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 5s, suspect: 9s, failure: 14s, check: 5s }

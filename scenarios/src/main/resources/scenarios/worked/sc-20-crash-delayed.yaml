@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-20-crash-delayed
-about: a constant delay of the network does not delay detection, if it is shorter than a check
+about: a constant network delay does not delay detection if it is shorter than the check interval
 topology: { partitions: 3, network: { latency: 40ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

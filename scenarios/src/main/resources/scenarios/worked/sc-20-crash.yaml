@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-20-crash
-about: what heartbeats twice a second, suspicion after two and failure after five mean for a crash
+about: a crash is detected with two heartbeats per second, suspicion after 2 s and failure after 5 s
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

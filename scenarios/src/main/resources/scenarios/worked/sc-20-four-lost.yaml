@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-20-four-lost
-about: four heartbeats in a row are lost, so a partition is suspected although nothing is wrong with it
+about: four consecutive heartbeats are lost, so a healthy shard is suspected
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

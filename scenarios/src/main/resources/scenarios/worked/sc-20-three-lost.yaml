@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-20-three-lost
-about: three heartbeats in a row are lost without suspicion, since the next one comes just in time
+about: three consecutive heartbeats are lost without suspicion, because the next one arrives just in time
 topology: { partitions: 3, network: { latency: 0ms }, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-21-all-reverted
-about: all that was sent out is undone, which is a change like any other
+about: reverting everything that was broadcast counts as an ordinary change
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-21-burst
-about: ten registrations at one instant make one broadcast
+about: ten simultaneous registrations cause one broadcast
 topology: { partitions: 10 }
 protocol:
   detector: { kind: views, round: 0ms }

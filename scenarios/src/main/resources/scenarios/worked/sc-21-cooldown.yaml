@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-21-cooldown
-about: what runs where changes four times within a cooldown and a half, and is sent out three times
+about: the registry changes four times within one and a half cooldowns and is broadcast three times
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms }

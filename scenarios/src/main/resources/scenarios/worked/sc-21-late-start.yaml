@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-21-late-start
-about: if the cooldown begins at the start, the first broadcast waits for its end, and there is one fewer
+about: if the run starts in a cooldown, the first broadcast waits for it to end, and there is one broadcast fewer
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms }

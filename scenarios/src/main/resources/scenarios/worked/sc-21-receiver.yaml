@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-21-receiver
-about: broadcasts are lost, come twice, or are late; who receives them notices each
+about: broadcasts are lost, duplicated or late, and the receiver detects each case
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms }

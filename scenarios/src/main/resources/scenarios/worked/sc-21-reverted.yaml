@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-21-reverted
-about: a change that is undone before the cooldown is over is never sent out
+about: a change that is reverted before the cooldown ends is never broadcast
 topology: { partitions: 3 }
 protocol:
   detector: { kind: views, round: 0ms }

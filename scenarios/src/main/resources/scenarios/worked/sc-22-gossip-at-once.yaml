@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-22-gossip-at-once
-about: without delay, news travels round the ring within two rounds
+about: with no latency, gossip travels round the ring within two rounds
 topology: { partitions: 8, network: { latency: 0ms }, inStep: true }
 protocol:
   peers: { introduced: false, gossip: 1s, heartbeat: 1h, silence: 2h }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-22-gossip
-about: eight peers that tell the next one whom they know all know each other after seven rounds
+about: eight peers each gossip their view to the next peer, and all know each other after seven rounds
 topology: { partitions: 8, network: { latency: 10ms }, inStep: true }
 protocol:
   peers: { introduced: false, gossip: 1s, heartbeat: 1h, silence: 2h }

@@ -1,10 +1,10 @@
 apiVersion: faultline/v2
 name: sc-22-leaves-versioned
-about: where newer entries win, all others know after seven more rounds that a peer has left
+about: when newer entries win, all peers learn within seven more rounds that a peer has left
 topology: { partitions: 8, network: { latency: 10ms }, inStep: true }
 protocol:
   peers: { introduced: false, gossip: 1s, heartbeat: 1h, silence: 2h, merge: versioned }
-  recovery: { phases: { detecting: 25s }, lockTimeout: 1m, stops: all }   # the node is not started again before the end
+  recovery: { phases: { detecting: 25s }, lockTimeout: 1m, stops: all }   # the node does not restart before the run ends
 phases: { chaos: 20s }
 faults:
   - at: 7500ms

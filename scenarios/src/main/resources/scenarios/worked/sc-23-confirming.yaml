@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-23-confirming
-about: a barrier finds a crash only after two broken rounds and the confirmation time, 15 s with the usual settings
+about: a barrier detects a crash only after two broken rounds plus the confirmation time, 15 s with the usual settings
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 5s }

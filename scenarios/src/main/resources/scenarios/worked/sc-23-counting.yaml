@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-23-counting
-about: counting broken rounds without confirming finds the same crash five seconds earlier
+about: counting broken rounds without a confirmation time detects a crash five seconds earlier
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-23-first-arrival
-about: the deadline counts from the first arrival, and only the missing partition is reported
+about: the barrier deadline counts from the first arrival, and only the missing shard is reported
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-23-rounds-go-on
-about: if rounds go on while suspicion is being confirmed, the next one is broken at the instant of the failure, just before it
+about: if rounds continue during confirmation, the next round breaks at the same instant as the failure, just before it
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: confirming, confirm: 5s }

@@ -1,8 +1,8 @@
-# P2 comes for the first round at 300 ms, when the others are in the second, for which it comes at 400 ms;
-# at 450 ms it is the first in the third.
+# P2 arrives for round 1 at 300 ms, when the others are in round 2. It arrives for round 2 at 400 ms, and at 450 ms it
+# is the first in round 3.
 apiVersion: faultline/v2
 name: sc-23-soft-ahead
-about: partitions that are ahead count, so a late one need not wait, and an early one need not arrive again
+about: shards that are ahead count as arrived, so a late shard need not wait and an early one need not arrive again
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-23-soft-exact
-about: a soft barrier that does not poll continues at the exact time, but after arrivals of that instant
+about: a soft barrier without polling continues exactly at its timeout, after any arrivals at that instant
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-23-soft
-about: a soft barrier continues without the missing partition, one poll after its time-out, and reports nothing
+about: a soft barrier continues without the missing shard one poll after its timeout, and reports nothing
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-24-chain
-about: fifteen partitions depend on each other in a row, and of these only ten levels join again
+about: fifteen shards form a dependency chain, and only ten levels of it rejoin
 topology: { partitions: 15 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-24-cooldown
-about: a partition comes back every half second, and every second time no partition is asked to join again
+about: a shard comes back every half second, and only every other return asks shards to rejoin
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-24-cycle
-about: two partitions depend on each other, and when one comes back each of them joins again once
+about: two shards depend on each other, and when one comes back, each rejoins once
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: counting }

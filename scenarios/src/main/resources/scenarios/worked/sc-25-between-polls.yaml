@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-25-between-polls
-about: a failure that comes and goes between two polls raises no alert, though its suspicion was seen
+about: a failure that starts and ends between two polls raises no alert, although the suspicion was seen
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

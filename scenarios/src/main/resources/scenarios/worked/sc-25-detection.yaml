@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-25-detection
-about: the alert for slow detection never clears after one slow detection
+about: the slow-detection alert never clears after one slow detection
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-25-quorum-lost
-about: three of five partitions fail at once, and that the quorum is lost outranks that they have failed
+about: three of five shards fail at once, and the lost-quorum alert outranks the failure alert
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

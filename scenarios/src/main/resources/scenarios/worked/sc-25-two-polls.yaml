@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-25-two-polls
-about: a recovery of 1.7 s is seen by two polls, which makes one alert that fires twice
+about: a 1.7 s recovery is seen by two polls, so one alert fires twice
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

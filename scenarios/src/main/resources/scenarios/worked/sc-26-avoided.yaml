@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-26-avoided
-about: a machine is likely to fail, 81 % are more than 80 %, and its node moves to another one
+about: a failure is predicted with 81 % probability, above the 80 % threshold, so the node moves to another machine
 topology: { partitions: 3 }
 protocol: { prediction: { lead: 200s, score: 81% } }
 phases: { chaos: 1100s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-26-just-in-time
-about: a failure is foreseen forty seconds before it comes, which is just before the last look
+about: a failure is predicted forty seconds ahead, just before the last poll
 topology: { partitions: 3 }
 protocol: { prediction: { lead: 40s } }
 phases: { chaos: 1100s }

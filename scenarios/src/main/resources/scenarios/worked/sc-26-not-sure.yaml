@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-26-not-sure
-about: a machine is likely to fail, but 80 % are not more than 80 %, and its node stays
+about: a failure is predicted with 80 % probability, not above the 80 % threshold, so the node stays
 topology: { partitions: 3 }
 protocol: { prediction: { lead: 200s, score: 80% } }
 phases: { chaos: 1100s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-26-too-late
-about: a failure is foreseen thirty-nine seconds before it comes, which is after the last look
+about: a failure is predicted thirty-nine seconds ahead, after the last poll
 topology: { partitions: 3 }
 protocol: { prediction: { lead: 39s } }
 phases: { chaos: 1100s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-27-apart
-about: each replica is in a zone of its own, and two are left without any of them
+about: each of three replicas is in a different zone, so two survive the loss of any zone
 topology: { partitions: 6, zones: 3, network: { latency: 1ms } }
 protocol: { replication: { keys: 1, apart: zone } }
 phases: { chaos: 4s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-27-one-answer
-about: a read that takes the first answer returns what a replica has that missed the last write
+about: a read that takes the first response returns stale data from a replica that missed the last write
 topology:
   partitions: 4
   regions: [a, b, c, home]

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-27-one-down
-about: of three replicas one is down, and writes and reads of a quorum wait for the other two
+about: one of three replicas is down, and quorum writes and reads wait for the other two
 topology:
   partitions: 4
   regions: [a, b, c, home]

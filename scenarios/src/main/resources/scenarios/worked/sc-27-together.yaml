@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-27-together
-about: two of three replicas are in one zone, and no quorum is left without it
+about: two of three replicas share a zone, so losing that zone loses the quorum
 topology: { partitions: 6, zones: 3, network: { latency: 1ms } }
 protocol: { replication: { keys: 1 } }
 phases: { chaos: 4s }

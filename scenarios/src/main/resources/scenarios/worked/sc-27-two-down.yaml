@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-27-two-down
-about: of three replicas two are down, so neither writes nor reads find a quorum
+about: two of three replicas are down, so neither writes nor reads reach a quorum
 topology:
   partitions: 4
   regions: [a, b, c, home]

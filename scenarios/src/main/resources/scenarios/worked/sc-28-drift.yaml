@@ -1,8 +1,8 @@
-# A clock that gains 1 ms a second, on the node of the detector: it counts 4000 ms at 3996.004 ms. P1 was last heard
-# from at 1000 ms, by that clock at 1001 ms; the first check beyond 3001 ms is that which it counts as 3100 ms.
+# The detector's clock gains 1 ms per second, so it reads 4000 ms at 3996.004 ms. P1 was last heard at 1000 ms (1001 ms
+# by that clock), and the first check after 3001 ms is at 3100 ms by that clock.
 apiVersion: faultline/v2
 name: sc-28-drift
-about: a detector whose clock gains a millisecond a second suspects and fails a crashed partition a few milliseconds early
+about: a detector whose clock gains 1 ms per second suspects a crashed shard and declares it failed a few milliseconds early
 topology: { partitions: 3, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

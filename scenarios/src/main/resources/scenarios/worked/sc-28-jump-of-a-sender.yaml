@@ -1,9 +1,9 @@
-# The jump of sc-28-jump, on the node of a partition. Nobody there compares two readings, and to others a
-# heartbeat counts when it arrives; a step moves no timer. The second fault is there because a step that nobody
-# reads changes nothing, and a run in which nothing goes wrong has proved nothing.
+# The clock jump of sc-28-jump, but on a shard's node. Nothing on that node compares two clock readings, receivers time
+# a heartbeat by its arrival, and a jump does not move timers. The second fault is needed because an unobserved jump
+# changes nothing, and a run in which no fault takes effect proves nothing.
 apiVersion: faultline/v2
 name: sc-28-jump-of-a-sender
-about: the clock of a sender of heartbeats jumps as far as that of the detector in sc-28-jump, without effect
+about: a heartbeat sender's clock jumps as far as the detector's clock in sc-28-jump, with no effect
 topology: { partitions: 3, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

@@ -1,8 +1,8 @@
-# Everybody was last heard from at 1000 ms. At the check at 1400 that seems to be exactly 2000 ms ago, which is
-# not beyond them.
+# All shards were last heard at 1000 ms. At the check at 1400 ms, that appears to be exactly 2000 ms ago, which does not
+# exceed the timeout.
 apiVersion: faultline/v2
 name: sc-28-jump-unnoticed
-about: a detector's clock jumps by as much as its time-out just allows, without suspicion
+about: a detector's clock jumps by the largest amount that its timeout tolerates, and no shard is suspected
 topology: { partitions: 3, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

@@ -1,8 +1,8 @@
-# One millisecond more than in sc-28-jump-unnoticed. Checks are timers, which a step does not move; the
-# heartbeats at 1500 ms end the false alarm.
+# One millisecond more than in sc-28-jump-unnoticed. Checks run on timers, which a jump does not move. The heartbeats at
+# 1500 ms clear the false suspicions.
 apiVersion: faultline/v2
 name: sc-28-jump
-about: a detector's clock jumps by a millisecond more, and all partitions are suspected until the next heartbeat
+about: a detector's clock jumps 1 ms more than its timeout tolerates, and all shards are suspected until the next heartbeat
 topology: { partitions: 3, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

@@ -1,8 +1,8 @@
-# Reports are made where they are counted, so suspicion and failure do not meet the latency. The pause does: it
-# goes out at 1050 ms, and the answers are back 2000 ms later.
+# Reports are local, so the latency does not affect suspicion or failure. It affects the pause: the request is sent at
+# 1050 ms, and the responses arrive 2000 ms later.
 apiVersion: faultline/v2
 name: sc-28-latency-1000
-about: where every message takes a second more, a recovery begins two seconds later, when the pause has been there and back
+about: with 1 s of extra latency, a recovery starts 2 s later, after the round trip of the pause request
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,7 +1,7 @@
-# With this seed one of the answers that the pause waits for is lost, once: 50 + 1000 + 200 + 225 ms.
+# With this seed, one response to the pause request is lost once: 50 + 1000 + 200 + 225 ms.
 apiVersion: faultline/v2
 name: sc-28-loss-10
-about: an answer to the pause that is lost costs as much as a pause that is lost; twice the loss makes it likelier, not longer
+about: a lost pause response costs as much as a lost pause request; doubling the loss rate makes the delay likelier, not longer
 seed: 6
 topology: { partitions: 5 }
 protocol:

@@ -1,7 +1,7 @@
 # With this seed one of the messages that the pause waits for is lost, once: 50 + 1000 + 200 + 225 ms.
 apiVersion: faultline/v2
 name: sc-28-loss-5
-about: a pause that is lost on its way is sent again after 200 ms, and that is how much later the recovery is complete
+about: a lost pause request is retransmitted after 200 ms, which delays the recovery by 200 ms
 seed: 1
 topology: { partitions: 5 }
 protocol:

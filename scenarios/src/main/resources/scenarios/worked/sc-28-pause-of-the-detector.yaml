@@ -1,8 +1,8 @@
-# Checks and heartbeats of the pause wait, and are done in the order in which they came due and came: first the
-# check at 1200 ms, to which everybody seems to have been silent since 1000 ms, then the heartbeats.
+# Checks and heartbeats queue up during the pause and are then processed in order: first the check due at 1200 ms, which
+# finds all shards silent since 1000 ms, then the heartbeats.
 apiVersion: faultline/v2
 name: sc-28-pause-of-the-detector
-about: a detector that wakes up from a pause finds all partitions silent for too long, and then hears the waiting heartbeats
+about: a detector resumes from a pause, finds all shards silent for too long, and then processes the queued heartbeats
 topology: { partitions: 3, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

@@ -1,7 +1,7 @@
-# The last heartbeat of P1 leaves at 1000 ms; those of the pause leave at its end, all at once.
+# P1's last heartbeat is sent at 1000 ms. The heartbeats due during the pause are all sent when it ends.
 apiVersion: faultline/v2
 name: sc-28-pause
-about: a pause that outlasts suspicion but not the time until failure is a suspicion that is withdrawn, and nothing else
+about: a pause that exceeds the suspicion timeout but not the failure timeout causes only a temporary suspicion
 topology: { partitions: 3, inStep: true }
 protocol:
   detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s, check: 100ms }

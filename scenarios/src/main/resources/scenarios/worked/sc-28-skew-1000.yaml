@@ -1,8 +1,8 @@
-# The clock is set forward at 310 ms, when suspicion has stood since 50 ms. Standing suspicion is looked at every
-# 50 ms. At the next look, at 350 ms, the time for it is over.
+# The shard is suspected at 50 ms, and the clock jumps forward at 310 ms. Suspicions are polled every 50 ms. At the next
+# poll, at 350 ms, the confirmation time appears to be over.
 apiVersion: faultline/v2
 name: sc-28-skew-1000
-about: a clock that is set a second forward while suspicion stands confirms a failure at the next look
+about: a 1 s clock jump during a suspicion confirms the failure at the next poll
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s, poll: 50ms }

@@ -1,8 +1,8 @@
-# The clock is set forward at 310 ms, when suspicion has stood since 50 ms. Standing suspicion is looked at every
-# 50 ms. At 550 ms it shows that 1000 ms have passed since 50 ms.
+# The shard is suspected at 50 ms, and the clock jumps forward at 310 ms. Suspicions are polled every 50 ms. At 550 ms,
+# the clock shows that 1000 ms have passed since the suspicion.
 apiVersion: faultline/v2
 name: sc-28-skew-500
-about: a clock that is set half a second forward while suspicion stands confirms a failure half a second early
+about: a 500 ms clock jump during a suspicion confirms the failure 500 ms early
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s, poll: 50ms }

@@ -1,7 +1,7 @@
-# P1 fails while the answers to the pause of P0 are still on their way, and waits along: 1050 + 2000 + 225 ms.
+# P1 fails while the responses to P0's pause request are in flight, and waits for them too: 1050 + 2000 + 225 ms.
 apiVersion: faultline/v2
 name: sc-28-two-latency-1000
-about: where every message takes a second more, two recoveries wait two seconds for the same pause, and are complete together
+about: with 1 s of extra latency, two recoveries wait 2 s for the same pause and finish together
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,7 +1,7 @@
-# As in sc-28-two-loss-5, but with this seed the pause is lost on its way to three of the four that it waits for.
+# As in sc-28-two-loss-5, but with this seed three of the four pause requests are lost.
 apiVersion: faultline/v2
 name: sc-28-two-loss-10
-about: three of four pauses are lost at once and sent again at once, which takes no longer than for one
+about: three of four pause requests are lost and retransmitted together, which takes no longer than for one
 seed: 7
 topology: { partitions: 5 }
 protocol:

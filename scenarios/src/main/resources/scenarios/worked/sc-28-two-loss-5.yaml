@@ -1,7 +1,7 @@
-# P1 fails at the instant at which the last answer comes, and finds everybody at rest.
+# P1 fails at the instant the last response arrives, when all shards are quiescent.
 apiVersion: faultline/v2
 name: sc-28-two-loss-5
-about: two recoveries wait for the same lost message, and are complete together
+about: two recoveries wait for the same lost message and finish together
 seed: 1
 topology: { partitions: 5 }
 protocol:

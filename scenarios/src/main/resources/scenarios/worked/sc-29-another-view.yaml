@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-29-another-view
-about: what was asked in one view is neither decided nor done in another
+about: a request made in one view is neither decided nor executed in another
 topology: { partitions: 7, network: { latency: 10ms } }
 protocol:
   detector: { kind: views, round: 0ms }

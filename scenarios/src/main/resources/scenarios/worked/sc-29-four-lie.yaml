@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-29-four-lie
-about: four of seven members vote against what they should, and decide so
+about: four of seven members vote dishonestly and determine the decision
 topology: { partitions: 7 }
 protocol:
   detector: { kind: views, round: 0ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-29-three-lie
-about: three of seven members vote against what they should, one of them four times; the committee decides as it should
+about: three of seven members vote dishonestly, one of them four times, but the committee decides correctly
 topology: { partitions: 7 }
 protocol:
   detector: { kind: views, round: 0ms }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-29-too-few
-about: four of seven members are down, so the committee cannot decide, and its time runs out
+about: four of seven members are down, so the committee cannot decide and times out
 topology: { partitions: 7 }
 protocol:
   detector: { kind: views, round: 0ms }

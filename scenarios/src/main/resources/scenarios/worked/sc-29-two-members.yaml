@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-29-two-members
-about: with two members one vote decides, even a false one
+about: with two members, one vote decides, even a dishonest one
 topology: { partitions: 2 }
 protocol:
   detector: { kind: views, round: 0ms }

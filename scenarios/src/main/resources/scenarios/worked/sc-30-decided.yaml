@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-30-decided
-about: an owner crashes after its decision, and repeats it when it is back
+about: an owner crashes after deciding a handover and resends its decision after the restart
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: {} }
 phases: { chaos: 2s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-30-undecided
-about: an owner crashes before its decision, and keeps the bucket when it is back
+about: an owner crashes before deciding a handover and keeps the bucket after the restart
 topology: { partitions: 2, network: { latency: 20ms }, buckets: { count: 2, replicas: 0 } }
 protocol: { migration: {} }
 phases: { chaos: 2s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-2-of-4-at-once
-about: two of four partitions fail at once; the other half is no majority, so none of them ever recovers
+about: two of four shards fail at once; the other half is not a majority, so neither ever recovers
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

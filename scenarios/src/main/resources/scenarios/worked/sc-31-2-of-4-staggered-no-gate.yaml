@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-2-of-4-staggered-no-gate
-about: the same two of four partitions recover within 1.775 s where no quorum is asked for
+about: with no quorum required, two of four shards that fail in succession recover within 1.775 s
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-2-of-4-staggered
-about: two of four partitions fail one after another, but are suspected together, so there is no quorum to recover even the first
+about: two of four shards fail in succession but are suspected together, so there is no quorum to recover even the first
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-2-of-5
-about: two of five partitions fail within the confirmation time, three are a majority, and both recover
+about: two of five shards fail within the confirmation time; the other three are a majority, so both recover
 topology: { partitions: 5 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

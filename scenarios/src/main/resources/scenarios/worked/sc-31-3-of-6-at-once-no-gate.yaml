@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-3-of-6-at-once-no-gate
-about: the same three of six partitions recover within 1.275 s where no quorum is asked for
+about: with no quorum required, three of six shards that fail at once recover within 1.275 s
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

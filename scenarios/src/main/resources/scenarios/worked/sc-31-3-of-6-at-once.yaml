@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-3-of-6-at-once
-about: three of six partitions fail at once; the other half is no majority, so none of them ever recovers
+about: three of six shards fail at once; the other half is not a majority, so none ever recovers
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-3-of-6-staggered-no-gate
-about: the same three of six partitions recover within 1.475 s where no quorum is asked for
+about: with no quorum required, three of six shards that fail in succession recover within 1.475 s
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

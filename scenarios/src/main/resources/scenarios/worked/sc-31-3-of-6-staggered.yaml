@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-3-of-6-staggered
-about: three of six partitions fail one after another, but are suspected together, so there is no quorum to recover even the first
+about: three of six shards fail in succession but are suspected together, so there is no quorum to recover even the first
 topology: { partitions: 6 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-4-of-8-at-once
-about: four of eight partitions fail at once; the other half is no majority, so none of them ever recovers
+about: four of eight shards fail at once; the other half is not a majority, so none ever recovers
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-4-of-8-staggered-no-gate
-about: the same four of eight partitions recover within 1.575 s where no quorum is asked for
+about: with no quorum required, four of eight shards that fail in succession recover within 1.575 s
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

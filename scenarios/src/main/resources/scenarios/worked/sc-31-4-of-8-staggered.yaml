@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-4-of-8-staggered
-about: four of eight partitions fail one after another, but are suspected together, so there is no quorum to recover even the first
+about: four of eight shards fail in succession but are suspected together, so there is no quorum to recover even the first
 topology: { partitions: 8 }
 protocol:
   suspicion: { policy: confirming, confirm: 1s }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-31-4-of-9
-about: four of nine partitions fail at once and recover two by two behind one pause
+about: four of nine shards fail at once and recover two at a time within one pause
 topology: { partitions: 9 }
 protocol:
   suspicion: { policy: confirming, confirm: 500ms }

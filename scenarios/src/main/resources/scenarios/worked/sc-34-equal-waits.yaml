@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-34-equal-waits
-about: members that wait equally long for a leader split their votes for ever, and none of them is elected
+about: members with the same election timeout split their votes forever, and no leader is elected
 topology: { partitions: 5, network: { latency: 1ms } }
 protocol:
   leadership: { kind: election, heartbeat: 5s, timeout: 10s, first: n0 }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-34-lease
-about: the holder of a lease is cut off from the store, and stops five seconds before another member can have it
+about: a lease holder is cut off from the store and steps down five seconds before another member can acquire the lease
 topology: { partitions: 3, inStep: true }
 protocol:
   leadership: { kind: lease, lasts: 30s, valid: 25s, renew: 10s, ask: 4s, first: n0 }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-34-lowest-id
-about: where the first member leads that each believes to be there, both sides of a split network have a leader
+about: each member follows the first member in its own view, so both sides of a network split have a leader
 topology: { partitions: 5, inStep: true }
 protocol:
   leadership: { kind: lowest-id, presence: { heartbeat: 1s, timeout: 5s } }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-34-minority
-about: the leader is cut off with one of five members; the others elect another one, and it steps down when it hears of that
+about: the leader and one other of five members are cut off; the rest elect a new leader, and the old one steps down when it learns of that
 topology: { partitions: 5 }
 protocol:
   leadership: { kind: election, heartbeat: 5s, timeout: 10s..20s, first: n0 }

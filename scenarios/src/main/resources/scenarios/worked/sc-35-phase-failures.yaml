@@ -1,9 +1,9 @@
-# Four phases succeed with 0.9⁴, about 66 %, and one of three attempts does with about 96 %.
-# A recovery without failures takes 2.4 s; each failed attempt adds its phases and a wait.
-# With this seed the validation of P1 fails first, then its detection; the other partitions fail one phase each.
+# All four phases succeed with probability 0.9⁴, about 66 %, and one of three attempts succeeds with about 96 %. A
+# recovery without failures takes 2.4 s; each failed attempt adds its phases and a backoff. With this seed, P1's
+# validation fails first, then its detection; the other shards fail one phase each.
 apiVersion: faultline/v2
 name: sc-35-phase-failures
-about: partitions fail one after another, phases of their recovery fail one time in ten, and retries make up for most of it
+about: shards fail in succession, recovery phases fail one time in ten, and retries compensate for most of these failures
 seed: 4
 topology: { partitions: 5 }
 protocol:

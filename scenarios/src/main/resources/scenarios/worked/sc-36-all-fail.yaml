@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-36-all-fail
-about: where even a full rebuild fails, nine attempts and 900 ms of waiting have gone by before an operator hears of it
+about: when even a full rebuild fails, an operator is notified after nine attempts and 900 ms of backoff
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-36-barrier-fails
-about: a recovery that only knows the meeting at the barrier gives up after three attempts and 300 ms of waiting
+about: a recovery whose only strategy is a barrier gives up after three attempts and 300 ms of backoff
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

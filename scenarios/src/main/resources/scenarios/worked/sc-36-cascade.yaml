@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-36-cascade
-about: where the meeting at the barrier fails three times, a transfer of state saves the partition at the fourth attempt
+about: barrier recovery fails three times, and a state transfer recovers the shard on the fourth attempt
 topology: { partitions: 3 }
 protocol:
   suspicion: { policy: counting }

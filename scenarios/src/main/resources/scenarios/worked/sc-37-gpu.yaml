@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-37-gpu
-about: one of the jobs needs a GPU, and goes to the only partition that has one; another goes elsewhere for that
+about: a job that needs a GPU goes to the only shard that has one, so another job is placed elsewhere
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-37-least-loaded
-about: the jobs of a failed partition go to the one with the least load each, the heaviest first, and all run ten seconds later
+about: each job of a failed shard, heaviest first, goes to the least loaded shard, and all are running ten seconds later
 topology: { partitions: 4 }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-38-partial
-about: a recovery brings two fifths of the entities back in two fifths of the time; an operator asks for the rest a second later
+about: a partial recovery restores two fifths of the entities in two fifths of the time; an operator requests the rest a second later
 topology: { partitions: 5, network: { latency: 0ms } }
 protocol:
   suspicion: { policy: counting }

@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: sc-38-rolling
-about: a rolling recovery has a fifth of the entities back after 85 ms, and one more every 35 ms
+about: a rolling recovery restores a fifth of the entities after 85 ms, and another fifth every 35 ms
 topology: { partitions: 5, network: { latency: 0ms } }
 protocol:
   suspicion: { policy: counting }

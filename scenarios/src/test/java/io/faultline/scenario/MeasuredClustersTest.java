@@ -55,82 +55,91 @@ class MeasuredClustersTest {
                             "etcd",
                             "3 members heartbeat=100ms election=1000ms leader SIGKILL (third run,"
                                     + " machine less busy) until first candidate",
-                            "etcd 3.4.23, 3 members: the leader is killed, until the first"
+                            "etcd 3.4.23, 3 members: from killing the leader to the first"
                                     + " candidate"),
                     new Trial(
                             "etcd-5",
                             "etcd",
                             "5 members heartbeat=100ms election=1000ms leader SIGKILL (second run)"
                                     + " until first candidate",
-                            "the same with 5 members"),
+                            "etcd 3.4.23, 5 members: from killing the leader to the first"
+                                    + " candidate"),
                     new Trial(
                             "mongodb-10s",
                             "mongodb",
                             "10000 idle machine very busy primary SIGKILL until the first election",
-                            "MongoDB 8.3.7, idle: the primary is killed, until the first election"),
+                            "MongoDB 8.3.7, idle: from killing the primary to the first election"),
                     new Trial(
                             "mongodb-writing",
                             "mongodb",
                             "10000 a write every 50 ms primary SIGKILL until the first election",
-                            "the same while clients write"),
+                            "MongoDB 8.3.7, clients writing: from killing the primary to the first"
+                                    + " election"),
                     new Trial(
                             "mongodb-2s",
                             "mongodb",
                             "2000 idle primary SIGKILL until the first election",
-                            "the same, idle, with electionTimeoutMillis 2000"),
+                            "MongoDB 8.3.7, idle, electionTimeoutMillis 2000: from killing the"
+                                    + " primary to the first election"),
                     new Trial(
                             "patroni",
                             "patroni",
                             "until a write",
-                            "Patroni 3.0.2: the leader and its PostgreSQL are killed, until a write"
-                                    + " succeeds"),
+                            "Patroni 3.0.2: from killing the leader and its PostgreSQL to the first"
+                                    + " successful write"),
                     new Trial(
                             "kafka",
                             "kafka",
                             "fences",
-                            "Kafka 4.0.0: a broker stands still, until it is fenced"),
+                            "Kafka 4.0.0: from pausing a broker until it is fenced"),
                     new Trial(
                             "redis-cluster-15s",
                             "redis-cluster",
                             "15s master SIGKILL until it has FAIL",
-                            "Redis Cluster 8.8.0: a master is killed, until it has failed"),
+                            "Redis Cluster 8.8.0: from killing a master until it is declared"
+                                    + " failed"),
                     new Trial(
                             "redis-cluster-5s",
                             "redis-cluster",
                             "=5s master SIGSTOP until it has FAIL",
-                            "the same with cluster-node-timeout 5000; the master stands still"),
+                            "Redis Cluster, cluster-node-timeout 5000: from pausing a master until"
+                                    + " it is declared failed"),
                     new Trial(
                             "redis-cluster-5s-master",
                             "redis-cluster",
                             "=5s master SIGSTOP until replica is master",
-                            "the same, until its replica is the master"),
+                            "Redis Cluster, cluster-node-timeout 5000: from pausing a master until"
+                                    + " its replica is promoted"),
                     new Trial(
                             "redis-cluster-2s",
                             "redis-cluster",
                             "=2s master SIGKILL on a quiet machine until it has FAIL",
-                            "the same with cluster-node-timeout 2000, until it has failed"),
+                            "Redis Cluster, cluster-node-timeout 2000: from killing a master until"
+                                    + " it is declared failed"),
                     new Trial(
                             "redis-cluster-10s",
                             "redis-cluster",
                             "=10s master SIGSTOP on a quiet machine until it has FAIL",
-                            "the same with cluster-node-timeout 10000"),
+                            "Redis Cluster, cluster-node-timeout 10000: from pausing a master until"
+                                    + " it is declared failed"),
                     new Trial(
                             "redis-sentinel-5s",
                             "redis-sentinel",
                             "after=5000ms master SIGSTOP until +odown",
-                            "Redis Sentinel 8.8.0, down-after-milliseconds 5000: a master stands"
-                                    + " still, until sentinels agree"),
+                            "Redis Sentinel 8.8.0, down-after-milliseconds 5000: from pausing a"
+                                    + " master until the sentinels agree"),
                     new Trial(
                             "redis-sentinel-500ms",
                             "redis-sentinel",
                             "after=500ms master SIGSTOP until +odown",
-                            "the same with down-after-milliseconds 500"),
+                            "Redis Sentinel, down-after-milliseconds 500: from pausing a master"
+                                    + " until the sentinels agree"),
                     // Of eight sessions that end with the same ticks, the first one counts.
                     new Trial(
                             "zookeeper-sessions",
                             "zookeeper",
                             ".0,",
-                            "ZooKeeper 3.9.3: a client stands still, until its session ends"));
+                            "ZooKeeper 3.9.3: from pausing a client until its session expires"));
 
     private static final SequencedMap<Trial, Fit> FITS = new LinkedHashMap<>();
 

@@ -39,11 +39,11 @@ class MuseumTest {
     private static final String DEFECTS =
             """
 
-            ## Defects of programs
+            ## Defects in real applications
 
-            Searches find these in the programs themselves, which run [as they are](../guide/applications.md).
+            A search finds each of these defects by running the [unmodified application](../guide/applications.md).
 
-            | Defect | Release | Verdict | Found after |
+            | Defect | Release | Verdict | Time to find |
             |---|---|---|---|
             """;
 
@@ -102,10 +102,10 @@ class MuseumTest {
         var other = Museum.open().find("mongodb-memory-server").incident();
         assertThat(new Exhibit(told.name(), other).flaws(1))
                 .containsExactly(
-                        "museum/etcd-same-timeout-fixed differs from museum/etcd-same-timeout by"
-                                + " other settings than those that helped",
-                        "museum/etcd-same-timeout, seed 1: 'elections <=3' is told to fail, but it"
-                                + " was 'never election-livelock'");
+                        "museum/etcd-same-timeout-fixed must differ from museum/etcd-same-timeout"
+                                + " by exactly the settings of the fix",
+                        "museum/etcd-same-timeout, seed 1: expected 'elections <=3' to fail, but"
+                                + " 'never election-livelock' failed");
     }
 
     /// `-Dgolden=write` writes the pages.
@@ -147,7 +147,9 @@ class MuseumTest {
         golden(
                 file,
                 Golden.read(file).replaceFirst("(?s)\n+\\| Incident .*", "\n")
-                        + "\n| Incident | System | Verdict | Advice of |\n|---|---|---|---|\n"
+                        + "\n"
+                        + "| Incident | System | Verdict | Command that finds a fix |\n"
+                        + "|---|---|---|---|\n"
                         + rows
                         + DEFECTS
                         + defects);

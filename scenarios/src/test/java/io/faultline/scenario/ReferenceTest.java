@@ -53,11 +53,15 @@ class ReferenceTest {
                         .collect(Collectors.joining());
         golden(
                 INDEX,
-                "# Reference\n\nThe program writes these pages. `faultline help` followed by a name"
-                        + " prints one, and also\nexplains a single command, fault or setting:"
-                        + " `faultline help crash`.\n\n| Page | Content |\n|---|---|\n"
+                "# Reference\n\n"
+                    + "Faultline generates these pages. `faultline help` followed by a page name"
+                    + " prints that page.\n"
+                    + "It also explains a single command, fault or setting: `faultline help"
+                    + " crash`.\n\n"
+                    + "| Page | Content |\n"
+                    + "|---|---|\n"
                         + rows
-                        + "| [scale](scale.md) | speed by size, as measured |\n");
+                        + "| [scale](scale.md) | measured simulation speed by cluster size |\n");
         try (var files = Files.list(FOLDER)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> name.endsWith(".md"))

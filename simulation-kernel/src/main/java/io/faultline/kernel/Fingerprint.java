@@ -90,8 +90,8 @@ public final class Fingerprint {
             }
             case null, default ->
                     throw new IllegalArgumentException(
-                            "an observation holds numbers, booleans, strings, enums, durations,"
-                                    + " times, records and lists, but this one holds "
+                            "an observation must contain only numbers, booleans, strings, enums,"
+                                    + " durations, times, records and lists; got "
                                     + (value == null ? "null" : "a " + value.getClass().getName()));
         }
     }

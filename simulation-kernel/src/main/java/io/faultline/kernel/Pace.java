@@ -18,7 +18,7 @@ public record Pace(double factor, LongSupplier clock, LongConsumer sleep) {
 
     public Pace {
         if (!(factor > 0 && factor < Double.POSITIVE_INFINITY)) {
-            throw new IllegalArgumentException("the factor must be positive, but was " + factor);
+            throw new IllegalArgumentException("the factor must be positive; got " + factor);
         }
     }
 

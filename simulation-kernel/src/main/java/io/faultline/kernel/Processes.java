@@ -104,17 +104,17 @@ final class Processes {
             simulation.interrupt();
             throw simulation.failure(
                     new IllegalStateException(
-                            "it waits for "
+                            "the event is blocked on "
                                     + keeper.get()
-                                    + "; events need no synchronisation, and a Resource keeps"
-                                    + " others out"));
+                                    + "; events need no synchronisation, so use a Resource for"
+                                    + " mutual exclusion"));
         }
         if (from != LockedOut.NOTHING_KNOWN) {
             System.getLogger("io.faultline.kernel")
                     .log(
                             Level.WARNING,
-                            "a run stands still, because one of its events waits for a monitor or"
-                                    + " lock that something outside the run holds: "
+                            "a run is stalled because an event is blocked on a monitor or lock held"
+                                    + " outside the run: "
                                     + List.of(at.stackTrace()).getFirst());
         }
     }
@@ -128,20 +128,18 @@ final class Processes {
             case A_LOCK ->
                     suspensions().stream()
                             .findFirst()
-                            .map(event ->
-                                    "a lock that an event holds which is suspended: " + event);
+                            .map(event -> "a lock held by a suspended event: " + event);
             case A_MONITOR ->
                     suspensions().stream()
                             .filter(Suspension::holdsMonitor)
-                            .map(event ->
-                                    "a monitor that an event holds which is suspended: " + event)
+                            .map(event -> "a monitor held by a suspended event: " + event)
                             .findFirst()
                             .or(() ->
                                     callers.stream()
                                             .filter(frame -> MonitorCheck.isLocked(frame, loader))
                                             .map(frame ->
-                                                    "a monitor that is held where the simulation is"
-                                                            + " run: "
+                                                    "a monitor held by the code that runs the"
+                                                            + " simulation: "
                                                             + frame)
                                             .findFirst());
             case NOTHING_KNOWN ->

@@ -19,7 +19,7 @@ public record SimTime(long nanos) implements Comparable<SimTime> {
 
     public SimTime {
         if (nanos < 0) {
-            throw new IllegalArgumentException("virtual time starts at 0, but was " + nanos);
+            throw new IllegalArgumentException("virtual time must not be negative; got " + nanos);
         }
     }
 

@@ -128,7 +128,7 @@ public final class Simulation {
         public Settings {
             if (eventBudget <= 0) {
                 throw new IllegalArgumentException(
-                        "the event budget must be positive, but was " + eventBudget);
+                        "the event budget must be positive; got " + eventBudget);
             }
         }
 
@@ -195,7 +195,7 @@ public final class Simulation {
         if (simulation == null) {
             throw new IllegalStateException(
                     wanted
-                            + " needs a run, and "
+                            + " requires a running simulation, but "
                             + describe(thread)
                             + " has none: call it from an event, or inside Simulation.within(…), on"
                             + " the thread that runs the simulation");
@@ -219,7 +219,7 @@ public final class Simulation {
         try {
             if (running) {
                 throw new IllegalStateException(
-                        "Simulation.within is for code outside the order of events, but "
+                        "Simulation.within must be called outside events, but "
                                 + describe(current)
                                 + " is an event: make the calls directly");
             }
@@ -249,9 +249,9 @@ public final class Simulation {
         return received == 0
                 ? settings.replay()
                 : settings.replay()
-                        + ", and by Input.repeat with the "
+                        + ", using Input.repeat with the "
                         + received
-                        + " values that it got from other threads";
+                        + " values received from other threads";
     }
 
     /// What is posted and observed from now on is in no entity's name, at the present virtual time.
@@ -344,8 +344,7 @@ public final class Simulation {
             if (running) {
                 throw new IllegalStateException(
                         describe(current)
-                                + " cannot run the simulation that it is an event of: post what is"
-                                + " to happen, and it will");
+                                + " cannot run its own simulation: post an event instead");
             }
             if (sequence == 0) {
                 WovenCheck.nothingToRun(setUpBy);
@@ -506,9 +505,10 @@ public final class Simulation {
             throw new IllegalStateException(
                     "the event "
                             + describe(event)
-                            + " was posted before, for "
+                            + " was already posted for "
                             + event.at()
-                            + ": an event object is posted once, so make another for every time");
+                            + ": an event object can be posted only once, so create a new one each"
+                            + " time");
         }
     }
 
@@ -601,7 +601,7 @@ public final class Simulation {
     public Timer every(long nanos, long period, int priority, Runnable call) {
         if (period <= 0) {
             throw new IllegalArgumentException(
-                    "a period must be longer than 0, but was " + SimTime.format(period));
+                    "a period must be positive; got " + SimTime.format(period));
         }
         return Timer.every(this, period, single(nanos, priority, call));
     }
@@ -611,10 +611,10 @@ public final class Simulation {
         after(nanos, priority, call);
         if (sequence - before != 1) {
             throw new IllegalStateException(
-                    "a timer posts exactly one event, but this one posted "
+                    "a timer must post exactly one event, but posted "
                             + (sequence - before)
                             + (sequence == before
-                                    ? "; does it call an event method, and not by super?"
+                                    ? "; it must call an event method, and not through super"
                                     : ""));
         }
         return lastPostedAhead;
@@ -659,23 +659,24 @@ public final class Simulation {
             throw new IllegalStateException(
                     "only an event can wait for "
                             + what
-                            + "; this is code outside the order of events, such as that of"
-                            + " Simulation.within: make the blocking call in an event method");
+                            + ", but this code runs outside events (for example in"
+                            + " Simulation.within): make the blocking call in an event method");
         }
         if (Answer.isBeingGiven()) {
             throw new IllegalStateException(
                     describe(current)
                             + " cannot wait for "
                             + what
-                            + " in toString, equals, hashCode or compareTo, which answer at once");
+                            + " in toString, equals, hashCode or compareTo, which must return"
+                            + " immediately");
         }
         if (postingAhead > 0) {
             throw new IllegalStateException(
                     describe(current)
                             + " cannot wait for "
                             + what
-                            + " among the calls of Kronos.after, timer or every, which are posted"
-                            + " and not waited for");
+                            + " inside Kronos.after, timer or every, whose calls are posted without"
+                            + " waiting");
         }
         var entity = current.entity();
         if (entity != null && Thread.holdsLock(entity)) {
@@ -795,7 +796,7 @@ public final class Simulation {
     public void reseed(long seed) {
         if (running) {
             throw new IllegalStateException(
-                    "Simulation.reseed is for between two parts of a run, but "
+                    "Simulation.reseed must be called between two parts of a run, but "
                             + describe(current)
                             + " is an event");
         }
@@ -923,7 +924,7 @@ public final class Simulation {
                 + what
                 + describe(Thread.currentThread())
                 + ": a simulation and its entities belong to one thread at a time; give each thread"
-                + " its own";
+                + " its own simulation";
     }
 
     private static String describe(Thread thread) {
@@ -980,11 +981,10 @@ public final class Simulation {
         if (nanos < 0) {
             throw new IllegalArgumentException(
                     what
-                            + " of "
+                            + " must not be negative; got "
                             + SimTime.format(nanos)
                             + " at "
-                            + SimTime.format(postingTime)
-                            + " would turn time back; it must be zero or more");
+                            + SimTime.format(postingTime));
         }
         return sum(postingTime, nanos);
     }
@@ -997,7 +997,7 @@ public final class Simulation {
     private static long shifted(int priority) {
         if (priority < 0 || priority > LAST_PRIORITY) {
             throw new IllegalArgumentException(
-                    "a priority lies in [0, " + LAST_PRIORITY + "], but was " + priority);
+                    "a priority must be in [0, " + LAST_PRIORITY + "]; got " + priority);
         }
         return (long) priority << SEQUENCE_BITS;
     }

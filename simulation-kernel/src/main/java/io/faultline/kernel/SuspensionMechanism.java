@@ -17,7 +17,7 @@ public enum SuspensionMechanism {
 
     /// The same on threads of their own, for runs in which real programs run: what those do while a
     /// class is initialised, or called by native code, can wait, too.
-    CARRIERS("continuations on threads of their own, for programs in virtual time") {
+    CARRIERS("continuations on dedicated threads, for programs in virtual time") {
         @Override
         Coroutines coroutines(Duration patience) {
             return new CarrierCoroutines(patience);
@@ -26,8 +26,8 @@ public enum SuspensionMechanism {
 
     /// A virtual thread for each event that is suspended; works everywhere.
     THREADS(
-            "virtual threads: suspending an event takes several times longer than need be; start"
-                    + " Java with --add-exports java.base/jdk.internal.vm=ALL-UNNAMED") {
+            "virtual threads: suspending an event is several times slower than with continuations;"
+                    + " start Java with --add-exports java.base/jdk.internal.vm=ALL-UNNAMED") {
         @Override
         Coroutines coroutines(Duration patience) {
             return new ThreadCoroutines(patience);

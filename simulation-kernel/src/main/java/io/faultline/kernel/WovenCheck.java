@@ -182,14 +182,13 @@ final class WovenCheck {
             super(
                     "@Entity "
                             + type.getName()
-                            + " was compiled without the weaver, so its methods run at once and are"
-                            + " no events"
+                            + " was compiled without the weaver, so its methods run immediately"
+                            + " instead of as events"
                             + (method == null
                                     ? ""
                                     : " (seen in " + type.getSimpleName() + "." + method + ")")
                             + ": compile it with javac and faultline-weaver on the annotation"
-                            + " processor path; if an IDE has compiled it, run mvn clean"
-                            + " test-compile",
+                            + " processor path; if an IDE compiled it, run mvn clean test-compile",
                     cause);
         }
     }

@@ -97,6 +97,6 @@ record Cluster(Heartbeats heartbeats, int partitions) {
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%d partitions, %s", partitions, heartbeats);
+        return String.format(Locale.ROOT, "%d shards, %s", partitions, heartbeats);
     }
 }

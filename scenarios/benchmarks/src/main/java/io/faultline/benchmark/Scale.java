@@ -24,11 +24,11 @@ public final class Scale {
 
     private static final String USAGE =
             """
-            java -jar benchmarks.jar [--quick] FOLDER   measure systems of all sizes, and write scale.md there
-            java -jar benchmarks.jar million            run a system of 1 000 000 partitions, and judge and write it
-            java -jar benchmarks.jar seeds              compare the seeds of a search with as many bare events
-            java -jar benchmarks.jar start SCRIPT       time runs of that faultline as whole processes
-            java -jar benchmarks.jar warm               repeat a run, its page included, in one JVM
+            java -jar benchmarks.jar [--quick] DIR      measure all cluster sizes and write scale.md to DIR
+            java -jar benchmarks.jar million            run 1 000 000 shards, check the run and write the results
+            java -jar benchmarks.jar seeds              compare a search with the same number of bare events
+            java -jar benchmarks.jar start SCRIPT       time whole processes started by that faultline script
+            java -jar benchmarks.jar warm               repeat a run, including its HTML report, in one JVM
             """;
 
     private static final double MILLIS_PER_SECOND = 1_000;
@@ -165,7 +165,7 @@ public final class Scale {
                 .collect(
                         Collectors.joining(
                                 "",
-                                "| partitions | heartbeats | ms per virtual second | x real time"
+                                "| shards | heartbeats | ms per virtual second | x real time"
                                         + " |\n"
                                         + "|---|---:|---:|---:|\n",
                                 ""));
@@ -201,31 +201,31 @@ public final class Scale {
 
     private String page(String before, String after) {
         return """
-        # How large a system can be
+        # Simulation speed by cluster size
 
-        What a second of virtual time costs on the clock on the wall, in one thread: each partition sends two heartbeats a
-        second to each of those that watch it, over a network with a latency of 1 ms, and nothing goes wrong. With views,
-        each node asks another one on each of nine rings, ten times a second.
+        The table shows the wall-clock time that one thread needs for one second of virtual time. Each shard sends two heartbeats
+        per second to each of its watchers, network latency is 1 ms, and no faults are injected. With views,
+        each node probes one other node on each of nine rings, ten times per second.
 
-        ![Milliseconds for each second of virtual time, by the number of partitions](scale.svg)
+        ![Milliseconds per virtual second, by number of shards](scale.svg)
 
         %s
-        The numbers of the picture are in [scale.csv](scale.csv). A zone loss is a scenario from its file to its verdict:
+        The chart's data is in [scale.csv](scale.csv). The zone-loss benchmark times a whole run, from scenario file to verdict:
         %s.
 
         ```
         %s
         ```
 
-        Written by
+        To regenerate this page:
 
         ```
         ./mvnw -Pbenchmarks -pl scenarios/benchmarks -am package -DskipTests
         java -jar scenarios/benchmarks/target/benchmarks.jar %sdocs/reference
         ```
 
-        on %s,
-        and at its end load %s. Medians of %s JVM(s) for each size. Only numbers of one run compare.
+        Measured on %s,
+        with a final load of %s. Medians of %s JVM(s) per size. Compare only figures from the same benchmark run.
         """
                 .formatted(
                         table(),
@@ -241,13 +241,13 @@ public final class Scale {
         return zoneLoss.map(loss ->
                         String.format(
                                 Locale.ROOT,
-                                "%s, took %.0f s (%.1f × real time), %.0f million events and"
-                                        + " %.0f MB of heap at most",
+                                "%s, took %.0f s (%.1f × real time), %.0f million events and at"
+                                        + " most %.0f MB of heap",
                                 ZoneLoss.TITLE,
                                 loss.seconds(),
                                 loss.speed(),
                                 loss.events() / 1e6,
                                 loss.megabytes()))
-                .orElse("it could not be measured");
+                .orElse("the measurement failed");
     }
 }

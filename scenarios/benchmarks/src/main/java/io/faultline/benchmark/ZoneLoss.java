@@ -22,8 +22,7 @@ record ZoneLoss(double seconds, long events, double megabytes) {
     private static final int PARTITIONS = 100_000;
     private static final int MINUTES = 10;
 
-    static final String TITLE =
-            "100 000 partitions, 10 000 of them lost at once, 10 minutes, to the verdict";
+    static final String TITLE = "100 000 shards, 10 000 of them lost at once, 10 virtual minutes";
 
     /// Asks a new JVM with 4 GB; empty if an expectation was not met, or if that was not enough.
     static Optional<ZoneLoss> measure() throws IOException, InterruptedException {

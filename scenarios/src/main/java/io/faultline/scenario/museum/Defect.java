@@ -10,30 +10,30 @@ import java.util.Optional;
 
 /// A known defect of a released program, which a search finds in the program itself.
 public record Defect(
-        @Setting("the defect in a few words") String title,
-        @Setting("the program, and how many of it run") String system,
+        @Setting("a short title") String title,
+        @Setting("the application and its number of instances") String system,
         @Setting("the release that has the defect") String release,
-        @Setting("when it was reported; if left out, it was not") Optional<String> date,
-        @Setting("where it is told") List<String> sources,
-        @Setting("what is told there") String told,
+        @Setting("when it was reported; default: not reported") Optional<String> date,
+        @Setting("URLs of the sources") List<String> sources,
+        @Setting("a summary of the sources") String told,
         @Setting("the scenario, a file in docs/examples/applications") String scenario,
         @Setting("the expectation that fails in the run") String verdict,
-        @Setting("what a search of the scenario found") Found found,
-        @Setting("the faults that it takes, as they stand in a scenario") String faults,
-        @Setting("what explain says of a run with them") String explained,
-        @Setting("what makes it rare, or how to find it nevertheless") String rare,
-        @Setting("what helps") String helped,
-        @Setting("that as settings, with which no seed of the search fails")
+        @Setting("the results of searching the scenario") Found found,
+        @Setting("the required faults, in scenario syntax") String faults,
+        @Setting("the output of explain for a run with these faults") String explained,
+        @Setting("why the defect is rare, or how to trigger it") String rare,
+        @Setting("the fix") String helped,
+        @Setting("the fix as settings, with which no seed of the search fails")
                 Map<String, String> settings) {
 
     private static final String FOLDER = "docs/examples/applications/";
 
     /// Measured results of a search.
     public record Found(
-            @Setting("its seeds, as in 1..40") String seeds,
-            @Setting("how many of them fail") int failing,
-            @Setting("the first of these") long first,
-            @Setting("how long it took until then, on two cores") String after) {}
+            @Setting("the seeds searched, such as 1..40") String seeds,
+            @Setting("the number of failing seeds") int failing,
+            @Setting("the first failing seed") long first,
+            @Setting("the time to find the first failure, on two cores") String after) {}
 
     public Defect {
         sources = List.copyOf(sources);

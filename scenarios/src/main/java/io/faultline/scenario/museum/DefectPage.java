@@ -17,7 +17,7 @@ public record DefectPage(Defect defect) {
 
         | | |
         |---|---|
-        | Program | %s |
+        | Application | %s |
         | Release | %s |
         | Reported | %s |
         | Sources | %s |
@@ -25,33 +25,33 @@ public record DefectPage(Defect defect) {
 
         %s
 
-        ## What a search finds
+        ## Search results
 
-        [%s](../examples/applications/%s) runs the program itself.
+        [%s](../examples/applications/%s) runs the unmodified application.
 
-        | `./faultline search %s --seeds %s` | Seeds that fail |
+        | `./faultline search %s --seeds %s` | Failing seeds |
         |---|---|
-        | as it is | %s; the first one is %s, found in %s on two cores |
+        | default settings | %s; the first is seed %s, found in %s on two cores |
         | with `%s` | none |
 
         %s
 
-        ## What it takes
+        ## Required faults
 
-        Seed %s fails with %s alone:
+        Seed %s fails with only %s:
 
         ```yaml
         faults:
         %s
         ```
 
-        ## Why
+        ## Causal chain
 
         ```
         %s
         ```
 
-        ## What helps
+        ## Fix
 
         %s
 
@@ -60,13 +60,13 @@ public record DefectPage(Defect defect) {
         | Command | Effect |
         |---|---|
         | `./faultline run %s --seed %s` | fails |
-        | `./faultline run %s --seed %s%s` | holds |
+        | `./faultline run %s --seed %s%s` | passes |
         """
                 .formatted(
                         defect.title(),
                         defect.system(),
                         defect.release(),
-                        defect.date().orElse("no report of it is known"),
+                        defect.date().orElse("no known report"),
                         defect.sources().stream()
                                 .map(ExhibitPage::link)
                                 .collect(Collectors.joining(", ")),

@@ -69,7 +69,10 @@ public record Exhibit(String name, Incident incident) {
                                                 advised.stream()
                                                         .flatMap(scenario ->
                                                                 holds(
-                                                                        scenario() + " as advised",
+                                                                        scenario()
+                                                                                + " with the"
+                                                                                + " advised"
+                                                                                + " settings",
                                                                         scenario.withSeed(seed))))
                                         .flatMap(flaws -> flaws));
         return Stream.concat(differences(fixed, broken), ofSeeds).toList();
@@ -79,7 +82,7 @@ public record Exhibit(String name, Incident incident) {
         return isTheSame(fixed, with(incident.settings()).scenario()) && !fixed.equals(broken)
                 ? Stream.empty()
                 : Stream.of(
-                        "%s differs from %s by other settings than those that helped"
+                        "%s must differ from %s by exactly the settings of the fix"
                                 .formatted(twin(), scenario()));
     }
 
@@ -94,14 +97,14 @@ public record Exhibit(String name, Incident incident) {
         return gravest.equals(List.of(incident.verdict()))
                 ? Stream.empty()
                 : Stream.of(
-                        "%s, seed %s: '%s' is told to fail, but %s"
+                        "%s, seed %s: expected '%s' to fail, but %s"
                                 .formatted(
                                         scenario(),
                                         scenario.seed(),
                                         incident.verdict(),
                                         gravest.isEmpty()
                                                 ? "nothing did"
-                                                : "it was '" + String.join("', '", gravest) + "'"));
+                                                : "'" + String.join("', '", gravest) + "' failed"));
     }
 
     private static Stream<String> holds(String name, Scenario scenario) {

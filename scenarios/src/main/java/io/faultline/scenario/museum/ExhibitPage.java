@@ -48,22 +48,22 @@ public record ExhibitPage(Exhibit exhibit) {
         lines.addAll(facts(incident, result));
         lines.add("");
         lines.add(incident.told().strip());
-        section("What happens in the run", lines);
+        section("Simulated run", lines);
         lines.add("`" + exhibit.scenario() + "`: " + scenario.about().orElse("") + ".");
         block(judgements(result, Answer.VIOLATED), lines);
-        section("Why", lines);
+        section("Causal chain", lines);
         block(
                 subject(scenario, result)
                         .flatMap(subject -> Explanation.of(scenario, run, subject).chain())
                         .map(chain -> chain.lines(MOST_STEPS))
-                        .orElse(List.of("no observation stands for it")),
+                        .orElse(List.of("the violation has no corresponding observation")),
                 lines);
-        section("What helps", lines);
+        section("Fix", lines);
         lines.add(incident.helped().strip());
         lines.add("");
         lines.addAll(settings(broken, incident.settings()));
         lines.add("");
-        lines.add("With these settings, the same faults and the same seed:");
+        lines.add("Result with these settings, using the same faults and seed:");
         block(
                 judgements(
                         Run.of(exhibit.fixed().scenario(), "", "").result(),
@@ -72,7 +72,7 @@ public record ExhibitPage(Exhibit exhibit) {
                         Answer.VIOLATED),
                 lines);
         incident.advice().ifPresent(advice -> lines.addAll(advice(advice, broken)));
-        section("What is simplified", lines);
+        section("Simplifications", lines);
         incident.simplified().forEach(text -> lines.add("- " + text));
         section("Try it", lines);
         lines.addAll(commands());
@@ -103,7 +103,7 @@ public record ExhibitPage(Exhibit exhibit) {
                 "|---|---|",
                 row("System", incident.system()),
                 row("Version", incident.version().orElse(UNKNOWN)),
-                row("When", incident.date().orElse(UNKNOWN)),
+                row("Date", incident.date().orElse(UNKNOWN)),
                 row(
                         "Sources",
                         incident.sources().stream()
@@ -128,7 +128,7 @@ public record ExhibitPage(Exhibit exhibit) {
     private static List<String> settings(Written broken, Map<String, String> changes) {
         var before = Places.of(Unbinder.tree(broken.scenario()));
         return Stream.concat(
-                        Stream.of("| Setting | In the incident | Better |", "|---|---|---|"),
+                        Stream.of("| Setting | In the incident | Fixed version |", "|---|---|---|"),
                         changes.entrySet().stream()
                                 .map(change ->
                                         row(
@@ -148,9 +148,9 @@ public record ExhibitPage(Exhibit exhibit) {
         var lines = new ArrayList<String>();
         lines.add("");
         lines.add(
-                "From the scenario that fails alone, `./faultline "
+                "Given only the failing scenario, `./faultline "
                         + advice.about(exhibit.scenario())
-                        + "` says:");
+                        + "` reports:");
         block(
                 advice.command().equals("lint")
                         ? Rule.checkAll(broken).stream()
@@ -169,12 +169,16 @@ public record ExhibitPage(Exhibit exhibit) {
         return List.of(
                 "| Command | Effect |",
                 "|---|---|",
-                row("`./faultline run " + exhibit.scenario() + "`", "runs it, and writes a page"),
-                row("`./faultline run " + exhibit.twin() + "`", "runs it with better settings"),
-                row("`./faultline scenario show " + exhibit.scenario() + "`", "prints its file"),
+                row(
+                        "`./faultline run " + exhibit.scenario() + "`",
+                        "runs the incident and writes an HTML report"),
+                row("`./faultline run " + exhibit.twin() + "`", "runs the fixed version"),
+                row(
+                        "`./faultline scenario show " + exhibit.scenario() + "`",
+                        "prints the scenario file"),
                 row(
                         "`./faultline search " + exhibit.scenario() + " --seeds 1..100`",
-                        "runs it with other random numbers"));
+                        "runs the incident with 100 seeds"));
     }
 
     private static List<String> judgements(Result result, Answer... answers) {

@@ -10,30 +10,29 @@ import java.util.Optional;
 
 /// What is told of an incident, and what its two scenarios show.
 public record Incident(
-        @Setting("the incident in a few words") String title,
-        @Setting("the system, and what of it") String system,
-        @Setting("its version; if left out, the sources do not say") Optional<String> version,
-        @Setting("when it happened, or was reported; if left out, the sources do not say")
-                Optional<String> date,
-        @Setting("where it is told") List<String> sources,
-        @Setting("what is told there") String told,
-        @Setting("what the scenario leaves out, or has otherwise") List<String> simplified,
+        @Setting("a short title") String title,
+        @Setting("the system and the affected components") String system,
+        @Setting("the system version; default: not stated") Optional<String> version,
+        @Setting("when it happened or was reported; default: not stated") Optional<String> date,
+        @Setting("URLs of the sources") List<String> sources,
+        @Setting("a summary of the sources") String told,
+        @Setting("how the scenario differs from the real incident") List<String> simplified,
         @Setting("the expectation that fails in the run") String verdict,
         @Setting(
-                        "the kind of observation of which the page explains the first one in chaos;"
-                                + " if left out, it explains what violates the expectation")
+                        "the kind of observation whose first occurrence in the chaos phase is"
+                                + " explained; default: the violation of the expectation")
                 Optional<String> explained,
-        @Setting("what helped, or would have, by the sources") String helped,
-        @Setting("that as settings, by which alone the fixed twin differs")
+        @Setting("the actual or proposed fix, according to the sources") String helped,
+        @Setting("the fix as settings; the fixed version differs only in these")
                 Map<String, String> settings,
-        @Setting("the command that finds such settings; if left out, none is known to")
+        @Setting("the command that finds such settings; default: none known")
                 Optional<Advice> advice) {
 
     /// What Faultline advises, from the scenario that fails and nothing else.
     public record Advice(
             @Setting("`lint`, or `tune` with its options") String command,
-            @Setting("what it prints of them") String says,
-            @Setting("the settings that it names, with which the scenario holds")
+            @Setting("the advice that the command prints") String says,
+            @Setting("the advised settings, with which the scenario passes")
                     Map<String, String> settings) {
 
         public Advice {

@@ -26,10 +26,8 @@ public final class Museum {
     private final Map<String, Defect> defects;
 
     private record Contents(
-            @Setting("the incidents, by the names of their scenarios")
-                    Map<String, Incident> incidents,
-            @Setting("defects of released programs, by names of their own")
-                    Map<String, Defect> defects) {}
+            @Setting("the incidents, by scenario name") Map<String, Incident> incidents,
+            @Setting("defects in released applications, by name") Map<String, Defect> defects) {}
 
     private Museum(Contents contents) {
         this.incidents = contents.incidents;
@@ -46,7 +44,7 @@ public final class Museum {
                     .map(Museum::new)
                     .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
         } catch (IOException e) {
-            throw new UncheckedIOException("the incidents cannot be read", e);
+            throw new UncheckedIOException("cannot read the incidents", e);
         }
     }
 
@@ -72,7 +70,7 @@ public final class Museum {
             var hint = Names.hint(plain, incidents.keySet());
             throw ScenarioException.missing(
                     name,
-                    "no incident of this name"
+                    "unknown incident"
                             + (hint.isEmpty() ? "; see './faultline museum list'" : hint));
         }
         return new Exhibit(plain, incident);

@@ -109,8 +109,8 @@ public final class Kronos {
                 .runningEvent()
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "Kronos.running is for events; this is code outside their order,"
-                                        + " such as that of Simulation.within"));
+                                "Kronos.running must be called from an event, but this code runs"
+                                        + " outside events (for example in Simulation.within)"));
     }
 
     /// Interrupts every event of an entity that waits in the middle: an [Interruption] is thrown

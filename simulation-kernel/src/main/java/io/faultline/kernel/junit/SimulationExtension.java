@@ -61,8 +61,9 @@ final class SimulationExtension
                             if (test.repetitions() != 1) {
                                 throw new ExtensionConfigurationException(
                                         name(context)
-                                                + ": a @SimulationTest has no repetitions where"
-                                                + " another annotation says how often it runs");
+                                                + ": @SimulationTest must not set repetitions when"
+                                                + " another annotation determines how often the"
+                                                + " test runs");
                             }
                             var name = name(context) + " " + context.getDisplayName();
                             return new SeededTest(name, test.seed());
@@ -142,7 +143,7 @@ final class SimulationExtension
         if (test.repetitions() < 1) {
             throw new ExtensionConfigurationException(
                     name
-                            + ": the repetitions of a @SimulationTest are at least 1, but were "
+                            + ": the repetitions of a @SimulationTest must be at least 1; got "
                             + test.repetitions());
         }
         return IntStream.range(0, test.repetitions())

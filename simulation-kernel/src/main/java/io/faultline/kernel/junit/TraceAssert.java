@@ -46,7 +46,7 @@ public final class TraceAssert {
         var found = ofKind(kind, trace.entries());
         if (!found.isEmpty()) {
             throw new AssertionError(
-                    "no " + kind.getSimpleName() + " was to be observed, but" + list(found));
+                    "expected no " + kind.getSimpleName() + ", but observed" + list(found));
         }
     }
 
@@ -55,7 +55,7 @@ public final class TraceAssert {
         var found = ofKind(kind, among);
         if (found.isEmpty()) {
             throw new AssertionError(
-                    "no " + description + " was observed, but" + list(trace.entries()));
+                    "expected " + description + ", but observed" + list(trace.entries()));
         }
         return new Observed<>(kind, found, description);
     }
@@ -66,7 +66,7 @@ public final class TraceAssert {
 
     private static String list(List<Trace.Entry> entries) {
         if (entries.isEmpty()) {
-            return " nothing was";
+            return " nothing";
         }
         var more = entries.size() > SHOWN ? "\n  and " + (entries.size() - SHOWN) + " more" : "";
         return entries.stream()
@@ -112,7 +112,7 @@ public final class TraceAssert {
 
         /// Those of which something holds.
         public Observed<T> where(Predicate<? super T> condition) {
-            return keep(entry -> condition.test(kind.cast(entry.what())), "of that kind");
+            return keep(entry -> condition.test(kind.cast(entry.what())), "matching the condition");
         }
 
         /// The observations of another kind that come after the first of these.
@@ -125,12 +125,13 @@ public final class TraceAssert {
         public Observed<T> times(int expected) {
             if (entries.size() != expected) {
                 throw new AssertionError(
-                        expected
+                        "expected "
+                                + expected
                                 + " × "
                                 + description
-                                + " was to be observed, but "
+                                + ", but observed "
                                 + entries.size()
-                                + " were:"
+                                + ":"
                                 + list(entries));
             }
             return this;
@@ -150,7 +151,7 @@ public final class TraceAssert {
             var kept = entries.stream().filter(condition).toList();
             if (kept.isEmpty()) {
                 throw new AssertionError(
-                        "no " + description + " was observed " + words + ", but" + list(entries));
+                        "expected " + description + " " + words + ", but observed" + list(entries));
             }
             return new Observed<>(kind, kept, description + " " + words);
         }

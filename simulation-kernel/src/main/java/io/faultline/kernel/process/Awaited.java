@@ -50,8 +50,7 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
     public static boolean all(long nanos, Awaited<?>... some) {
         if (nanos < 0) {
             throw new IllegalArgumentException(
-                    "Awaited.all: a time-out must be zero or more, but was "
-                            + SimTime.format(nanos));
+                    "Awaited.all: the timeout must not be negative; got " + SimTime.format(nanos));
         }
         return await(some, some.length, nanos, " and ");
     }
@@ -65,7 +64,7 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
 
     private static boolean await(Awaited<?>[] some, int needed, long nanos, String word) {
         if (some.length == 0) {
-            throw new IllegalArgumentException("wait for what? The list is empty");
+            throw new IllegalArgumentException("the list of things to wait for must not be empty");
         }
         var simulation = Simulation.current("Awaited");
         simulation.arrive();
@@ -111,7 +110,7 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
     /// @throws IllegalStateException if it did not
     public final T get() {
         if (!here) {
-            throw new IllegalStateException(this + " did not come: ask isHere before");
+            throw new IllegalStateException(this + " has not arrived: check isHere first");
         }
         return value;
     }

@@ -37,7 +37,7 @@ abstract non-sealed class AwaitedInLine<W, T> extends Awaited<T> {
     void join(Suspension turn, Gathering gathering) {
         if (waiter != null) {
             throw new IllegalStateException(
-                    this + " is awaited already; make another one for each wait");
+                    this + " is already being awaited; create a new one for each wait");
         }
         waiter = line.enter(what, item(), 0, turn, gathering);
         waiter.wanted = wanted();

@@ -152,7 +152,7 @@ public final class Channel<T> {
 
     private void checkNotNull(T element) {
         Objects.requireNonNull(
-                element, () -> "channel " + place + " carries no null; put an element or nothing");
+                element, () -> "an element of channel " + place + " must not be null");
     }
 
     @Override

@@ -15,8 +15,7 @@ final class Delay extends Awaited<Void> {
     Delay(long nanos) {
         if (nanos < 0) {
             throw new IllegalArgumentException(
-                    "Awaited.delay: a delay must be zero or more, but was "
-                            + SimTime.format(nanos));
+                    "Awaited.delay: the delay must not be negative; got " + SimTime.format(nanos));
         }
         this.nanos = nanos;
     }

@@ -165,7 +165,7 @@ final class Line<T> {
     ///
     /// @return how many
     int cancel(Object entity) {
-        Objects.requireNonNull(entity, "cancel the waits of which entity? It was null");
+        Objects.requireNonNull(entity, "the entity whose waits are cancelled must not be null");
         int ended = 0;
         for (var waiter = first; waiter != null; ) {
             var next = waiter.after;

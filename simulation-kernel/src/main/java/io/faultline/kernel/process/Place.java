@@ -35,7 +35,7 @@ final class Place {
     void arrive(String call, long timeout) {
         if (timeout < 0) {
             throw new IllegalArgumentException(
-                    "%s of %s: a time-out must be zero or more, but was %s"
+                    "%s of %s: the timeout must not be negative; got %s"
                             .formatted(call, name, SimTime.format(timeout)));
         }
         arrive(call);
@@ -79,7 +79,7 @@ final class Place {
     private void check(String call) {
         if (Simulation.current(call) != simulation) {
             throw new IllegalStateException(
-                    "%s: %s belongs to another run; make one for each".formatted(call, name));
+                    "%s: %s belongs to another run; create one for each run".formatted(call, name));
         }
     }
 

@@ -45,7 +45,7 @@ public final class Resource {
         this.place = new Place("Resource", name);
         if (capacity < 1) {
             throw new IllegalArgumentException(
-                    name + " must have one place or more, but the capacity was " + capacity);
+                    "the capacity of " + name + " must be at least 1; got " + capacity);
         }
         this.line = new Line<>(place);
         this.capacity = capacity;
@@ -111,8 +111,7 @@ public final class Resource {
     public boolean preempt(int places, long nanos, int priority) {
         if (holders == null) {
             throw new IllegalStateException(
-                    "the places of %s cannot be taken away; make it by Resource.preemptible"
-                            .formatted(place));
+                    "%s is not preemptible; create it with Resource.preemptible".formatted(place));
         }
         check(places);
         place.arrive("Resource.preempt", nanos);
@@ -166,7 +165,8 @@ public final class Resource {
     public void release(int places) {
         if (places < 1) {
             throw new IllegalArgumentException(
-                    "cannot release %s of %s: it takes 1 or more".formatted(places, place));
+                    "cannot release %s of %s: the amount must be at least 1"
+                            .formatted(places, place));
         }
         var by = holders == null ? null : place.runningEvent();
         place.act("Resource.release", () -> releaseNow(places, by));
@@ -195,8 +195,7 @@ public final class Resource {
     public void setCapacity(int capacity) {
         if (capacity < 0) {
             throw new IllegalArgumentException(
-                    "%s cannot have fewer than 0 places, but was to have %s"
-                            .formatted(place, capacity));
+                    "the capacity of %s must not be negative; got %s".formatted(place, capacity));
         }
         place.act("Resource.setCapacity", () -> setCapacityNow(capacity));
     }
@@ -245,7 +244,7 @@ public final class Resource {
     private void check(int places) {
         if (places < 1 || places > most) {
             throw new IllegalArgumentException(
-                    "cannot acquire %s of %s: it takes from 1 to %s"
+                    "cannot acquire %s of %s: the amount must be between 1 and %s"
                             .formatted(places, place, most));
         }
     }
@@ -295,7 +294,7 @@ public final class Resource {
         int back = holders == null ? places : holders.release(by, places);
         if (back > taken()) {
             throw new IllegalStateException(
-                    "cannot release %s of %s: no more than %s of %s taken"
+                    "cannot release %s of %s: only %s of %s taken"
                             .formatted(places, place, taken(), capacity));
         }
         occupy(-back);

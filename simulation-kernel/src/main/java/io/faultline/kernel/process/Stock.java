@@ -28,11 +28,11 @@ public final class Stock {
         place = new Place("Stock", name);
         if (capacity < 1 || capacity > 1L << 53) {
             throw new IllegalArgumentException(
-                    name + " must have room for 1 to 2^53, but the capacity was " + capacity);
+                    "the capacity of " + name + " must be between 1 and 2^53; got " + capacity);
         }
         if (level < 0 || level > capacity) {
             throw new IllegalArgumentException(
-                    "%s must begin with 0 to %s, but the level was %s"
+                    "the initial level of %s must be between 0 and %s; got %s"
                             .formatted(name, capacity, level));
         }
         putters = new Line<>(place);
@@ -175,7 +175,7 @@ public final class Stock {
     private void check(long amount, String verb) {
         if (amount < 1 || amount > capacity) {
             throw new IllegalArgumentException(
-                    "cannot %s %s: stock %s moves from 1 to %s at once"
+                    "cannot %s %s: the amount for stock %s must be between 1 and %s"
                             .formatted(verb, amount, place, capacity));
         }
     }

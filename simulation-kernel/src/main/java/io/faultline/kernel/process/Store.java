@@ -32,7 +32,7 @@ public final class Store<T> {
         place = new Place("Store", name);
         if (capacity < 1) {
             throw new IllegalArgumentException(
-                    name + " must have room for one or more, but the capacity was " + capacity);
+                    "the capacity of " + name + " must be at least 1; got " + capacity);
         }
         putters = new Line<>(place);
         takers = new Line<>(place);
@@ -99,7 +99,8 @@ public final class Store<T> {
     /// @param nanos how long to wait at most; zero or more
     /// @return empty if there was none
     public Optional<T> take(Predicate<? super T> wanted, long nanos) {
-        return takeWanted(Objects.requireNonNull(wanted, "take which? It was null"), nanos);
+        return takeWanted(
+                Objects.requireNonNull(wanted, "the filter for take must not be null"), nanos);
     }
 
     private Optional<T> takeWanted(Predicate<? super T> wanted, long nanos) {
@@ -231,8 +232,7 @@ public final class Store<T> {
     }
 
     private void checkNotNull(T element) {
-        Objects.requireNonNull(
-                element, () -> "store " + place + " keeps no null; put an element or nothing");
+        Objects.requireNonNull(element, () -> "an element of store " + place + " must not be null");
     }
 
     private boolean putNow(T element) {

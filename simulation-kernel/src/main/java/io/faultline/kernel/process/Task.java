@@ -169,7 +169,7 @@ public final class Task<T> {
 
     @Override
     public String toString() {
-        return "task " + place + (over ? " (over)" : running == null ? " (to begin)" : "");
+        return "task " + place + (over ? " (over)" : running == null ? " (not started)" : "");
     }
 
     /// The event in which the code runs.

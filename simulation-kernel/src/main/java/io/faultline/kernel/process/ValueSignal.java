@@ -115,7 +115,11 @@ public final class ValueSignal<T> {
 
     private void checkNotNull(T value) {
         Objects.requireNonNull(
-                value, () -> what + " carries no null; a Signal is one without a value");
+                value,
+                () ->
+                        "the value of "
+                                + what
+                                + " must not be null; use Signal if there is no value");
     }
 
     @Override

@@ -15,9 +15,9 @@ import java.util.List;
 public record Empirical(List<Double> values) implements Distribution {
     public Empirical {
         if (values.isEmpty()) {
-            throw new IllegalArgumentException("values must not be empty, but was []");
+            throw new IllegalArgumentException("values must not be empty");
         }
-        values.forEach(value -> Require.finite("every one of values", value));
+        values.forEach(value -> Require.finite("each element of values", value));
         values = values.stream().sorted().toList();
     }
 

@@ -18,16 +18,17 @@ public record Histogram(List<Bar> bars) implements Distribution {
     public Histogram {
         bars = List.copyOf(bars);
         if (bars.isEmpty()) {
-            throw new IllegalArgumentException("bars must not be empty, but was []");
+            throw new IllegalArgumentException("bars must not be empty");
         }
-        bars.forEach(bar -> Require.finite("every one of bars", bar.value));
+        bars.forEach(bar -> Require.finite("each element of bars", bar.value));
         for (int i = 0; i < bars.size(); i++) {
             var bar = bars.get(i);
             boolean ascends =
                     bar.rank > (i == 0 ? 0 : bars.get(i - 1).rank)
                             && (i == 0 || bar.value > bars.get(i - 1).value);
             if (!ascends) {
-                throw new IllegalArgumentException("bars must ascend, but " + bar + " does not");
+                throw new IllegalArgumentException(
+                        "bars must be in ascending order, but " + bar + " is out of order");
             }
         }
     }

@@ -50,7 +50,7 @@ public final class RandomStream {
     /// ACM Transactions on Modeling and Computer Simulation 29(1), 2019.
     public int nextInt(int bound) {
         if (bound <= 0) {
-            throw new IllegalArgumentException("bound must be positive, but was " + bound);
+            throw new IllegalArgumentException("bound must be positive; got " + bound);
         }
         long bits = nextLong();
         if (Long.compareUnsigned(bits * bound, bound) < 0) {
@@ -66,8 +66,7 @@ public final class RandomStream {
     /// included, so that a fault made certain or impossible leaves the rest of the stream in place.
     public boolean nextBoolean(double probability) {
         if (!(probability >= 0 && probability <= 1)) {
-            throw new IllegalArgumentException(
-                    "probability must lie in [0, 1], but was " + probability);
+            throw new IllegalArgumentException("probability must be in [0, 1]; got " + probability);
         }
         return nextUniform() < probability;
     }

@@ -6,14 +6,14 @@ final class Require {
 
     static void finite(String parameter, double value) {
         if (!Double.isFinite(value)) {
-            throw new IllegalArgumentException(parameter + " must be finite, but was " + value);
+            throw new IllegalArgumentException(parameter + " must be finite; got " + value);
         }
     }
 
     static void positive(String parameter, double value) {
         finite(parameter, value);
         if (value <= 0) {
-            throw new IllegalArgumentException(parameter + " must be positive, but was " + value);
+            throw new IllegalArgumentException(parameter + " must be positive; got " + value);
         }
     }
 
@@ -21,7 +21,7 @@ final class Require {
         finite(parameter, value);
         if (value <= bound) {
             throw new IllegalArgumentException(
-                    "%s must be greater than %s (%s), but was %s"
+                    "%s must be greater than %s (%s); got %s"
                             .formatted(parameter, than, bound, value));
         }
     }
@@ -29,20 +29,20 @@ final class Require {
     static void between(String parameter, double value, double lo, double hi) {
         if (value < lo || value > hi) {
             throw new IllegalArgumentException(
-                    "%s must lie in [%s, %s], but was %s".formatted(parameter, lo, hi, value));
+                    "%s must be in [%s, %s]; got %s".formatted(parameter, lo, hi, value));
         }
     }
 
     static void insideUnitInterval(double u) {
         if (!(u > 0 && u < 1)) {
-            throw new IllegalArgumentException("u must lie in (0, 1), but was " + u);
+            throw new IllegalArgumentException("u must be in (0, 1); got " + u);
         }
     }
 
     static void insideUnitInterval(String parameter, double value) {
         finite(parameter, value);
         if (value <= 0 || value >= 1) {
-            throw new IllegalArgumentException(parameter + " must lie in (0, 1), but was " + value);
+            throw new IllegalArgumentException(parameter + " must be in (0, 1); got " + value);
         }
     }
 }

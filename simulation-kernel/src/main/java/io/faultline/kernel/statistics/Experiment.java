@@ -54,8 +54,7 @@ public final class Experiment {
     public static Series seriesWithin(
             double precision, double confidence, int most, long base, LongToDoubleFunction run) {
         if (!(precision > 0)) {
-            throw new IllegalArgumentException(
-                    "the precision must be positive, but was " + precision);
+            throw new IllegalArgumentException("the precision must be positive; got " + precision);
         }
         var series = new Series();
         int next = Math.min(FIRST_RUNS, most);

@@ -27,7 +27,7 @@ public final class Frequencies {
     public Frequencies(double from, double width, int classes) {
         if (!(width > 0) || !Double.isFinite(from + width * classes) || classes < 1) {
             throw new IllegalArgumentException(
-                    "a histogram has one range or more of a width above 0, but was to have %s of %s from %s on"
+                    "a histogram must have at least one bin and a positive bin width; got %s bins of width %s starting at %s"
                             .formatted(classes, width, from));
         }
         this.from = from;
@@ -44,7 +44,7 @@ public final class Frequencies {
         } else if (range >= counts.length) {
             above++;
         } else {
-            throw new IllegalArgumentException("a value must be a number, but was " + value);
+            throw new IllegalArgumentException("a value must be a number; got " + value);
         }
     }
 

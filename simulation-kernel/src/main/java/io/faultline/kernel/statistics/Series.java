@@ -73,7 +73,7 @@ public final class Series {
         checkShare("the confidence", confidence);
         if (size < 2) {
             throw new IllegalStateException(
-                    "an interval takes two values or more, but there are " + size);
+                    "a confidence interval requires at least two values; got " + size);
         }
         var tally = tally();
         double t =
@@ -88,9 +88,9 @@ public final class Series {
     ///
     /// @param share 0.5 for the median, 0.99 for the 99th percentile
     public double quantile(double share) {
-        checkShare("the share", share);
+        checkShare("the fraction", share);
         if (size == 0) {
-            throw new IllegalStateException("no values, no quantile");
+            throw new IllegalStateException("a quantile requires at least one value");
         }
         return sorted()[(int) Math.ceil(share * size) - 1];
     }
@@ -155,10 +155,9 @@ public final class Series {
         return from(
                 warmUp().orElseThrow(() ->
                         new IllegalStateException(
-                                "in "
+                                "the run has not reached a steady state after "
                                         + size
-                                        + " values the run has not settled; run it for"
-                                        + " longer")));
+                                        + " values; run it for longer")));
     }
 
     /// The values from one on, the first being 0.
@@ -176,7 +175,7 @@ public final class Series {
     public Series batches(int count) {
         if (count < 2 || count > size) {
             throw new IllegalArgumentException(
-                    "cannot cut %s values into %s batches; it takes 2 or more, of one value or more"
+                    "cannot divide %s values into %s batches; there must be at least 2 batches of at least one value each"
                             .formatted(size, count));
         }
         int length = size / count;
@@ -207,7 +206,7 @@ public final class Series {
     public Series minus(Series other) {
         if (other.size != size) {
             throw new IllegalArgumentException(
-                    "only series of the same length can be compared, but these have %s and %s"
+                    "series must have the same length to be compared; got %s and %s"
                             .formatted(size, other.size));
         }
         var differences = new double[size];
@@ -248,7 +247,7 @@ public final class Series {
 
     private static void checkShare(String what, double share) {
         if (!(share > 0 && share < 1)) {
-            throw new IllegalArgumentException(what + " must lie in (0, 1), but was " + share);
+            throw new IllegalArgumentException(what + " must be in (0, 1); got " + share);
         }
     }
 

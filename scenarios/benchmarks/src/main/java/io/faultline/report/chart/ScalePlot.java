@@ -71,7 +71,7 @@ public final class ScalePlot {
         }
         renderer.setDrawSeriesLineAsPath(true);
         plot.setRenderer(renderer);
-        var label = "Milliseconds for each second of virtual time, by the number of partitions";
+        var label = "Milliseconds per virtual second, by number of shards";
         return FigureGraphics.alone(FigureGraphics.svg(label, plot, WIDTH, HEIGHT));
     }
 

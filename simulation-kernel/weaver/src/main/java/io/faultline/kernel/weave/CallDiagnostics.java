@@ -74,8 +74,8 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
                         at,
                         "%s.close() is an event, so it is posted at the end of this block and runs"
                                         .formatted(type.getSimpleName())
-                                + " after the code behind it: mark it @NonEvent, or @Blocking to"
-                                + " wait for it");
+                                + " after the code that follows it: mark it @NonEvent, or @Blocking"
+                                + " to wait for it");
             }
         }
     }
@@ -151,10 +151,10 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
             if (element != null && element.getKind() == ElementKind.FIELD) {
                 report.accept(
                         getCurrentPath(),
-                        "\"%s\" happens now, and once: of the code in Kronos.%s only calls of events"
+                        "\"%s\" runs immediately and only once: inside Kronos.%s, only event calls"
                                         .formatted(getCurrentPath().getLeaf(), poster)
-                                + " are posted for later; write it in an event method and call"
-                                + " that");
+                                + " are posted for later; move it into an event method and call"
+                                + " that method");
             }
         }
 
@@ -215,7 +215,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         private void warn(Tree tree) {
             report.accept(
                     getCurrentPath(),
-                    "\"%s\" is read once, now, and every call that Kronos.every repeats has that"
+                    "\"%s\" is read immediately and only once, so every call that Kronos.every repeats uses the same"
                                     .formatted(tree)
                             + " value: read it in the event method, or make it final");
         }

@@ -133,8 +133,8 @@ final class Diagnostics implements TaskListener {
             var first = marks.getFirst();
             if (!entities.isEntity(type)) {
                 error(
-                        "%s on %s has no effect, because %s is no @Entity: annotate %s, or remove"
-                                + " %s",
+                        "%s on %s has no effect, because %s is not an @Entity: annotate %s, or"
+                                + " remove %s",
                         first,
                         name(method),
                         type.getSimpleName(),
@@ -155,7 +155,7 @@ final class Diagnostics implements TaskListener {
             } else if (method.getModifiers().contains(Modifier.NATIVE)) {
                 error(
                         "%s on %s has no effect, because a native method is never an event: call it"
-                                + " from one that is, or remove %s",
+                                + " from an event method, or remove %s",
                         first, name(method), first);
             } else if (marks.size() > 1 && marks.contains("@NonEvent")) {
                 error(
@@ -174,9 +174,9 @@ final class Diagnostics implements TaskListener {
                     && method.getReturnType().getKind() != TypeKind.VOID) {
                 warning(
                         method,
-                        "%s is an event with a result, so its caller is suspended until it"
-                                + " has run: mark it @Blocking if that is meant, or @NonEvent if"
-                                + " it is an ordinary method",
+                        "%s is an event with a result, so its caller is suspended until it has run:"
+                                + " mark it @Blocking if that is intended, or @NonEvent if it is an"
+                                + " ordinary method",
                         name(method));
             }
             overridden(method, type)
@@ -184,8 +184,8 @@ final class Diagnostics implements TaskListener {
                     .ifPresent(parent ->
                             warning(
                                     method,
-                                    "%s is %s, but %s, which it overrides, is %s: annotate"
-                                            + " both alike",
+                                    "%s is %s, but %s, which it overrides, is %s: annotate both the"
+                                            + " same way",
                                     name(method),
                                     role,
                                     name(parent),

@@ -56,10 +56,10 @@ public final class WeaveProcessor extends AbstractProcessor {
                     .getMessager()
                     .printMessage(
                             Kind.ERROR,
-                            "faultline-weaver works inside javac, but this build puts something"
-                                    + " between them ("
+                            "faultline-weaver must run directly inside javac, but this build wraps"
+                                    + " the compiler ("
                                     + environment.getClass().getName()
-                                    + "): build with Maven, or have the IDE do so");
+                                    + "): build with Maven, or delegate the IDE's build to Maven");
             return;
         }
         var entities = new SourceModel(environment.getElementUtils(), environment.getTypeUtils());

@@ -187,7 +187,7 @@ public final class Weaver {
                 .findAny()
                 .ifPresent(m -> {
                     throw new IllegalArgumentException(
-                            "its method %s has the name that the body of %s is to have; rename it"
+                            "its method %s has the name that the weaver needs for the body of %s; rename it"
                                     .formatted(
                                             signature(twin, m),
                                             signature(event.methodName().stringValue(), event)));
