@@ -77,7 +77,7 @@ incidents:
     settings: { poll: 10m }
     advice:
       command: "tune --goal 'health.ratio>=99%' --minimise false.failures --vary poll=5m,10m,20m --repeat 5 --confirm 20"
-      says: "poll=10m is better than today's settings"
+      says: "poll=10m is significantly better than the current settings"
       settings: { poll: 10m }
   akka-auto-down:
     title: "Akka: each side of a network split removes the other"
@@ -241,7 +241,7 @@ incidents:
     settings: { protocol.detector.timeout: 18s }
     advice:
       command: "tune --goal 'detection.latency max<21s' --minimise unnecessary.failures --vary protocol.detector.timeout=6s,12s,18s,30s --repeat 10 --confirm 10"
-      says: "timeout=18s is better than today's settings"
+      says: "timeout=18s is significantly better than the current settings"
       settings: { protocol.detector.timeout: 18s }
   kubernetes-evictions:
     title: "Kubernetes, 2015: no node reports its status, and all pods are evicted"
@@ -277,7 +277,7 @@ incidents:
     settings: { protocol.leadership.timeout: 10s..11500ms }
     advice:
       command: "tune --goal 'leaderless.duration max<15s' --minimise elections --vary protocol.leadership.timeout=500ms..575ms,1s..1150ms,5s..5750ms,10s..11500ms --repeat 10 --confirm 10"
-      says: "timeout=10s..11500ms is better than today's settings"
+      says: "timeout=10s..11500ms is significantly better than the current settings"
       settings: { protocol.leadership.timeout: 10s..11500ms }
   openshift-azure:
     title: "OpenShift on Azure, 2019: etcd's timeouts are too short for the network"
@@ -297,7 +297,7 @@ incidents:
     settings: { protocol.leadership.heartbeat: 500ms, protocol.leadership.timeout: 2500ms..5s }
     advice:
       command: "tune --goal 'leaderless.duration max<9s' --minimise elections --vary protocol.leadership.timeout=1s..2s,1500ms..3s,2500ms..5s,5s..10s --repeat 10 --confirm 10"
-      says: "timeout=2500ms..5s is better than today's settings"
+      says: "timeout=2500ms..5s is significantly better than the current settings"
       settings: { protocol.leadership.timeout: 2500ms..5s }
   orleans-told-dead:
     title: "Orleans: a silo is told that it is dead, and stops"
@@ -410,7 +410,7 @@ incidents:
     settings: { down: 2s }
     advice:
       command: "tune --goal 'detection.latency max<3500ms' --minimise unnecessary.failures --vary down=500ms,1s,2s,5s --repeat 10 --confirm 10"
-      says: "down=2s is better than today's settings"
+      says: "down=2s is significantly better than the current settings"
       settings: { down: 2s }
   tikv-elections:
     title: "TiKV, 2016: a slow peer immediately triggers an election"
@@ -430,7 +430,7 @@ incidents:
     settings: { protocol.leadership.heartbeat: 1s, protocol.leadership.timeout: 5s..10s }
     advice:
       command: "tune --goal 'leaderless.duration max<12s' --minimise elections --vary protocol.leadership.timeout=1500ms..3s,3s..6s,5s..10s,10s..20s --repeat 10 --confirm 10"
-      says: "timeout=5s..10s is better than today's settings"
+      says: "timeout=5s..10s is significantly better than the current settings"
       settings: { protocol.leadership.timeout: 5s..10s }
 # Known defects in released applications, which run unmodified. The record Defect documents the keys.
 defects:
