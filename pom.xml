@@ -40,6 +40,8 @@
     <lint.phase>verify</lint.phase>
     <!-- Tests with this JUnit tag run only in a validation part. -->
     <excludedGroups>slow</excludedGroups>
+    <!-- With its default thresholds C2 took a third of the CPU time of the tests; these are ten times as high. -->
+    <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -188,8 +190,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The second compiler took a third of the processor time of all tests. It has only what runs ten times as often as it would take by default. -->
-          <argLine>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:+UseParallelGC -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+          <argLine>${test.jit} -XX:+UseParallelGC -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
           <!-- Two classes at a time in one JVM, which compiles the hot code once for both. A test that changes what the whole JVM has, such as the locale, is @Isolated. -->
           <properties>
             <configurationParameters>

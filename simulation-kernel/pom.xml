@@ -50,6 +50,8 @@
               <reportsDirectory>${project.build.directory}/surefire-reports/without-options</reportsDirectory>
               <excludes>
                 <exclude>io/faultline/kernel/random/**</exclude>
+                <exclude>io/faultline/kernel/statistics/**</exclude>
+                <exclude>io/faultline/kernel/entity/DiagnosticsTest</exclude>
                 <exclude>io/faultline/kernel/EventListTest</exclude>
                 <exclude>io/faultline/kernel/TraceTest</exclude>
                 <exclude>io/faultline/kernel/process/PholdTest</exclude>
