@@ -126,6 +126,8 @@ final class ApiListing {
 
     private static String signature(Member member) {
         return switch (member) {
+            case Method element when element.getDefaultValue() != null ->
+                    element.toGenericString().replace("abstract ", "default ");
             case Method method -> method.toGenericString().replace("synchronized ", "");
             case Constructor<?> constructor -> constructor.toGenericString();
             default -> ((Field) member).toGenericString();

@@ -21,6 +21,13 @@ class SupportedApiTest {
         default void flush() {}
     }
 
+    /// Stands for a supported annotation.
+    public @interface Label {
+        String required();
+
+        String optional() default "";
+    }
+
     @Test
     void everySupportedSignatureStillExistsAndEveryNewOneIsListed() {
         var listing = new ApiListing(Golden.read(LISTING).lines().toList());
@@ -64,6 +71,16 @@ class SupportedApiTest {
         assertThat(new ApiListing(without("read")).breakingChanges())
                 .containsExactly(
                         "new abstract method: " + STORE + "\tpublic abstract String read(int)");
+    }
+
+    @Test
+    void aNewAnnotationElementIsCompatibleOnlyWithADefault() {
+        var lines = new ApiListing(List.of(Label.class.getName())).extended();
+        lines.removeIf(line -> line.endsWith("()"));
+        assertThat(new ApiListing(lines).breakingChanges())
+                .singleElement()
+                .asString()
+                .endsWith("required()");
     }
 
     @Test
