@@ -19,7 +19,7 @@ import java.util.Optional;
 /// Calls another canary periodically, and observes whether it responds.
 public record Canary(
         @Setting("where it lives") NodeId node,
-        @Setting("whom it calls; nobody if left out") Optional<String> calls,
+        @Setting("the actor that it calls; default: none") Optional<String> calls,
         @Setting(value = "how often it calls, and how long it waits", byDefault = "500ms")
                 Duration period)
         implements OwnActor {
