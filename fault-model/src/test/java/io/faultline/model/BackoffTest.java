@@ -47,7 +47,7 @@ class BackoffTest {
     void impossibleSettingsAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> backoff(100, 0.5, 1000))
-                .withMessage("factor must be at least 1, but was 0.5");
+                .withMessage("factor must be at least 1; got 0.5");
         assertThatIllegalArgumentException().isThrownBy(() -> backoff(100, Double.NaN, 1000));
         assertThatIllegalArgumentException().isThrownBy(() -> backoff(-1, 2, 1000));
     }

@@ -297,7 +297,7 @@ class SimulationTest {
         var outcome = simulation.runUntil(new SimTime(5));
         assertThat(outcome).isEqualTo(new Outcome(Ending.BUDGET, SimTime.ZERO, 1000));
         assertThatThrownBy(() -> new Simulation.Settings(1, 0, "again"))
-                .hasMessage("the event budget must be positive, but was 0");
+                .hasMessage("the event budget must be positive; got 0");
     }
 
     @Test
@@ -663,6 +663,6 @@ class SimulationTest {
         simulation.within(() -> simulation.post(() -> simulation.reseed(8)));
         assertThatThrownBy(simulation::run)
                 .hasRootCauseInstanceOf(IllegalStateException.class)
-                .hasStackTraceContaining("Simulation.reseed is for between two parts of a run");
+                .hasStackTraceContaining("Simulation.reseed must be called between two parts of a run");
     }
 }

@@ -240,8 +240,7 @@ class SuspensionMechanismTest {
                 .isInstanceOf(SimulationException.class)
                 .hasMessageContainingAll(
                         "in guard.enter(true, 5): ",
-                        "it waits for a monitor that an event holds which is suspended:"
-                                + " guard.enter(true, 10) waits for the end of its sleep since");
+                        "the event is blocked on a monitor held by a suspended event: guard.enter(true, 10) waits for the end of its sleep since");
         assertThat(simulation.run().ending()).isEqualTo(Outcome.Ending.INTERRUPTED);
     }
 
@@ -271,7 +270,7 @@ class SuspensionMechanismTest {
                 .isInstanceOf(ExceptionInInitializerError.class)
                 .cause()
                 .hasMessageContaining(
-                        "it waits for a class whose initialiser runs the simulation:");
+                        "the event is blocked on a class whose initialiser runs the simulation:");
         var simulation =
                 new Simulation(Settings.of(1), SuspensionMechanism.THREADS, Duration.ofMillis(1));
         simulation.post(() -> {
@@ -286,7 +285,7 @@ class SuspensionMechanismTest {
                             }
                         })
                 .hasMessageContaining(
-                        "it waits for a monitor that is held where the simulation is run:");
+                        "the event is blocked on a monitor held by the code that runs the simulation:");
     }
 
     @Test
@@ -300,7 +299,7 @@ class SuspensionMechanismTest {
         });
         assertThatThrownBy(simulation::run)
                 .hasMessageContaining(
-                        "it waits for a lock that an event holds which is suspended:");
+                        "the event is blocked on a lock held by a suspended event:");
     }
 
     @ParameterizedTest

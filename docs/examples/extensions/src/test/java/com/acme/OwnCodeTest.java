@@ -130,7 +130,7 @@ class OwnCodeTest {
         var late = run(silent, "expect.always=[]", soon.formatted(0));
         assertThat(late.out())
                 .startsWith("VIOLATED (LIVENESS)")
-                .contains("eventually com.acme.CanariesSing(misses=0)", "only since 35.");
+                .contains("eventually com.acme.CanariesSing(misses=0)", "reached late, at 35.");
         assertThat(late.code()).isEqualTo(3);
         assertThat(run(silent, "expect.always=[]", soon.formatted(100)).out()).startsWith("HELD");
     }
@@ -226,11 +226,11 @@ class OwnCodeTest {
         assertThat(run.code()).isEqualTo(70);
         assertThat(run.err())
                 .contains(
-                        "faultline: a class of yours threw an exception, at"
+                        "faultline: a custom class threw an exception at"
                                 + " com.acme.OwnCodeTest$Clumsy$Faller.")
                 .contains("run failed at 0.000s in", "stumbled")
                 .contains("replay with: ./faultline run acme.yaml")
-                .doesNotContain("fault of our own");
+                .doesNotContain("internal error");
     }
 
     @Test
@@ -239,9 +239,9 @@ class OwnCodeTest {
         assertThat(run.code()).isEqualTo(70);
         assertThat(run.err())
                 .contains(
-                        "faultline: a class of yours threw an exception, at"
+                        "faultline: a custom class threw an exception at"
                                 + " com.acme.OwnCodeTest$Broken.of")
-                .doesNotContain("fault of our own");
+                .doesNotContain("internal error");
     }
 
     @Test
@@ -317,7 +317,7 @@ class OwnCodeTest {
                         """);
         var found = process(classes, "check", scenario.toString());
         assertThat(found.err()).isEmpty();
-        assertThat(found.out()).startsWith("hush is fine");
+        assertThat(found.out()).startsWith("hush is valid");
         assertThat(process("", "check", scenario.toString()).code()).isEqualTo(65);
         assertThat(process("nowhere.jar", "check", scenario.toString()).err())
                 .startsWith("faultline: FAULTLINE_CLASSPATH names 'nowhere.jar'");

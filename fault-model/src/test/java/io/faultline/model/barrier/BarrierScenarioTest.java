@@ -421,7 +421,7 @@ class BarrierScenarioTest {
     void roundsThatWouldRepeatAtOneInstantAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Settings.of(3).withBarrier(new Constant(0)))
-                .withMessageStartingWith("with no work, no gap and no poll");
+                .withMessageStartingWith("at least one of work, gap and poll must be longer than 0");
     }
 
     // Rounds that go on without who is missing.

@@ -145,20 +145,20 @@ class TopologyTest {
     void moreDomainsThanNodesAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> zoned(6, 1, null))
-                .withMessage("zones must not be more than the nodes of a region, 5, but was 6");
+                .withMessage("zones must be at most the number of nodes per region, 5; got 6");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> zoned(2, 3, null))
-                .withMessage("racks must not be more than the nodes of a zone, 2, but was 3");
+                .withMessage("racks must be at most the number of nodes per zone, 2; got 3");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> zoned(0, 1, null))
-                .withMessage("zones must be at least 1, but was 0");
+                .withMessage("zones must be at least 1; got 0");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "-1, 1, 'partitions lies in [0, 1000000], but was -1'",
-        "2, 3, 'nodes lies in [1, 2], but was 3'",
-        "2, 0, 'nodes lies in [1, 2], but was 0'"
+        "-1, 1, 'partitions must be in [0, 1000000]; got -1'",
+        "2, 3, 'nodes must be in [1, 2]; got 3'",
+        "2, 0, 'nodes must be in [1, 2]; got 0'"
     })
     void impossibleSizesAreRefused(int partitions, int nodes, String message) {
         assertThatIllegalArgumentException()
@@ -170,6 +170,6 @@ class TopologyTest {
     void moreRegionsThanNodesAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> topology(4, 2, "a", "b", "c"))
-                .withMessage("there are more regions than nodes: 3 and 2");
+                .withMessage("regions must have no more entries than there are nodes, 2; got 3");
     }
 }

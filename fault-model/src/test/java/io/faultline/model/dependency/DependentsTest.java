@@ -107,15 +107,15 @@ class DependentsTest {
         var second = Duration.ofSeconds(1);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DependencySettings(Map.of(), 10, second, second))
-                .withMessage("of must name partitions and what they depend on");
+                .withMessage("of must name at least one shard and its dependencies");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DependencySettings(of, 0, second, second))
-                .withMessage("depth must be at least 1, but was 0");
+                .withMessage("depth must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DependencySettings(of, 1, second.negated(), second))
-                .withMessage("cooldown must not be negative, but was -1.000s");
+                .withMessage("cooldown must not be negative; got -1.000s");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DependencySettings(of, 1, second, Duration.ZERO))
-                .withMessage("rejoin must be longer than 0, but was 0.000s");
+                .withMessage("rejoin must be longer than 0; got 0.000s");
     }
 }

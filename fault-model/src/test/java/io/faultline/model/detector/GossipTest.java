@@ -172,7 +172,7 @@ class GossipTest {
                                         Duration.ofSeconds(2),
                                         new Listening(Duration.ofSeconds(1), Duration.ZERO)),
                                 Members.PARTITIONS))
-                .withMessageStartingWith("silence must be a detector that goes by when it heard");
+                .withMessageStartingWith("silence must be a detector that uses only arrival times");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new Gossip(
@@ -191,6 +191,6 @@ class GossipTest {
                                         ClosedConnection.UNNOTICED,
                                         false),
                                 Members.PARTITIONS))
-                .withMessageStartingWith("silence must be a detector that goes by when it heard");
+                .withMessageStartingWith("silence must be a detector that uses only arrival times");
     }
 }

@@ -81,11 +81,10 @@ class HeartbeatTimeoutTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> timeout(500, 500, 5000, 100))
                 .withMessage(
-                        "heartbeat < suspect <= failure must hold, but they are 0.500s, 0.500s"
-                                + " and 5.000s");
+                        "heartbeat < suspect <= failure must hold; got 0.500s, 0.500s and 5.000s");
         assertThatIllegalArgumentException().isThrownBy(() -> timeout(500, 2000, 1999, 100));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> timeout(500, 2000, 5000, 0))
-                .withMessage("check must be longer than 0, but was 0.000s");
+                .withMessage("check must be longer than 0; got 0.000s");
     }
 }

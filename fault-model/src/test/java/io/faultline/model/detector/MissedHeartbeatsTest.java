@@ -94,6 +94,6 @@ class MissedHeartbeatsTest {
     void aWindowHasRoomForTheMisses() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> detector(3, 2))
-                .withMessage("window must be at least 3, but was 2");
+                .withMessage("window must be at least 3; got 2");
     }
 }

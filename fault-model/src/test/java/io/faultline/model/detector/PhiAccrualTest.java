@@ -117,6 +117,6 @@ class PhiAccrualTest {
     void aThresholdThatNothingReachesIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> detector(301, IntervalModel.NORMAL, 10, 0, null))
-                .withMessage("threshold must be greater than 0 and at most 300, but was 301.0");
+                .withMessage("threshold must be greater than 0 and at most 300; got 301.0");
     }
 }

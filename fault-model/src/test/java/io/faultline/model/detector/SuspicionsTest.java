@@ -187,7 +187,7 @@ class SuspicionsTest {
                                 0,
                                 "confirm",
                                 Duration.ZERO))
-                .withMessage("strikes must be at least 1, but was 0");
+                .withMessage("strikes must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         Changed.in(

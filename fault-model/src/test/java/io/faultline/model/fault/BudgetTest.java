@@ -180,13 +180,13 @@ class BudgetTest {
     void aBudgetSaysSomethingThatCanBeKept() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Budget(Optional.empty(), Optional.empty(), Optional.empty()))
-                .withMessage("budget needs maxDead or minHealthy");
+                .withMessage("budget must set maxDead or minHealthy");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> atMost(0))
                 .withMessageStartingWith("maxDead must be at least 1");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         Changed.in(atMost(1), "scope", Optional.of(Selector.of(Mode.MINORITY))))
-                .withMessageStartingWith("scope takes no mode");
+                .withMessageStartingWith("scope must not have a mode");
     }
 }

@@ -49,14 +49,14 @@ class ClockDriftTest {
     void whatIsNoDriftIsRefused(int ppm) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ClockDrift(Selector.of(N1), ppm))
-                .withMessage("ppm lies between -100000 and 100000 and is not 0, but was " + ppm);
+                .withMessage("ppm must be between -100000 and 100000, and not 0; got " + ppm);
     }
 
     @Test
     void aDriftNamesNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ClockDrift(Selector.NOBODY, 1))
-                .withMessage("clock-drift needs nodes");
+                .withMessage("clock-drift must specify nodes");
     }
 
     private static String clock(TestRun run) {

@@ -96,6 +96,6 @@ class ClockOscillationTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new ClockOscillation(Selector.of(List.of()), 1, Duration.ofSeconds(1)))
-                .withMessage("clock-oscillation needs nodes");
+                .withMessage("clock-oscillation must specify nodes");
     }
 }

@@ -57,10 +57,10 @@ class ClockSkewTest {
     void whatSetsNoClockIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ClockSkew(Selector.NOBODY, SECOND))
-                .withMessage("clock-skew needs nodes");
+                .withMessage("clock-skew must specify nodes");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ClockStep(0))
-                .withMessage("a clock that is set by nothing is not set");
+                .withMessage("a clock offset must not be 0");
     }
 
     private static String clock(TestRun run, String node) {

@@ -47,7 +47,7 @@ class CrashTest {
     void aCrashNamesPartitionsOrNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Crash(List.of(), Selector.NOBODY))
-                .withMessage("crash needs partitions or nodes");
+                .withMessage("crash must set partitions or nodes");
     }
 
     @Test

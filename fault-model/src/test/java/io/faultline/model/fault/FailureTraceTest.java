@@ -112,9 +112,9 @@ class FailureTraceTest {
                 .withMessage("up must not be earlier than down");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> outage(1, -1, 1000))
-                .withMessage("down must not be negative, but was -0.001s");
+                .withMessage("down must not be negative; got -0.001s");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> trace())
-                .withMessage("failure-trace needs outages, or a file of them");
+                .withMessage("failure-trace must have outages, listed inline or in a file");
     }
 }

@@ -100,7 +100,7 @@ class FlappingTest {
                                 Settings.millis(1),
                                 Settings.millis(1),
                                 Flapping.By.CRASH))
-                .withMessage("flapping needs nodes");
+                .withMessage("flapping must specify nodes");
     }
 
     /// The first one goes down at once; those that may not wait until their turn comes again.

@@ -146,6 +146,6 @@ class GracefulStopTest {
     void aStopNamesNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new GracefulStop(Selector.NOBODY))
-                .withMessage("graceful-stop needs nodes");
+                .withMessage("graceful-stop must specify nodes");
     }
 }

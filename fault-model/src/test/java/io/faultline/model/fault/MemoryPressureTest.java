@@ -102,14 +102,14 @@ class MemoryPressureTest {
                 .isThrownBy(() -> new MemoryPressure(N1, Probability.NEVER, Settings.millis(1)));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new MemoryPressure(N1, new Probability(0.99), Settings.millis(1)))
-                .withMessage("share is more than 0% and at most 98%, but was 99.0%");
+                .withMessage("share must be above 0% and at most 98%; got 99.0%");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new MemoryPressure(
                                 Selector.NOBODY, new Probability(0.5), Settings.millis(1)))
-                .withMessage("memory-pressure needs nodes");
+                .withMessage("memory-pressure must specify nodes");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new MemoryPressure(N1, HALF, Settings.millis(0)))
-                .withMessage("pause must be longer than 0: a share of the time is lost in pauses");
+                .withMessage("pause must be longer than 0, because the share of time is spent in pauses");
     }
 }

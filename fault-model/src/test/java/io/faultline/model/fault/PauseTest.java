@@ -313,6 +313,6 @@ class PauseTest {
     void aPauseNamesNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Pause(Selector.NOBODY))
-                .withMessage("pause needs nodes");
+                .withMessage("pause must specify nodes");
     }
 }

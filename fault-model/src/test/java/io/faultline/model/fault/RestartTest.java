@@ -78,7 +78,7 @@ class RestartTest {
     void onlyWhatRollsCanWait() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Restart(TWO, Settings.millis(1), false, Restart.Await.READY))
-                .withMessage("await: ready is for a restart that is rolling");
+                .withMessage("await: ready requires rolling: true");
     }
 
     @Test
@@ -157,6 +157,6 @@ class RestartTest {
                                 Settings.millis(1),
                                 false,
                                 Restart.Await.UP))
-                .withMessage("restart needs nodes");
+                .withMessage("restart must specify nodes");
     }
 }

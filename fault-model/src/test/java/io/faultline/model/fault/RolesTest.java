@@ -81,12 +81,12 @@ class RolesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> rule(Optional.empty()))
                 .withMessage(
-                        "a role needs listensOn, a port, or printed, a line, by which it is known");
+                        "a role must set listensOn (a port) or printed (a line of output) to identify its programs");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> rule(Optional.of(70_000)))
-                .withMessage("listensOn is a port from 1 to 65535, but was 70000");
+                .withMessage("listensOn must be a port from 1 to 65535; got 70000");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> rule(PORT, "/(/"))
-                .withMessage("'/(/' is no regular expression: Unclosed group");
+                .withMessage("'/(/' is not a valid regular expression: Unclosed group");
     }
 }

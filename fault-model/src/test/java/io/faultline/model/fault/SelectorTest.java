@@ -161,7 +161,7 @@ class SelectorTest {
         assertThat(crashed(zoned(), minority, 1)).hasSizeBetween(1, 2);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> with("whole", Optional.of(Domain.ZONE)))
-                .withMessage("whole needs mode, which says how many of them");
+                .withMessage("whole requires mode, which specifies how many domains are chosen");
     }
 
     @Test
@@ -187,12 +187,12 @@ class SelectorTest {
     void whatAModeNeedsIsGivenToItAndToNoOther() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> with("mode", Optional.of(Mode.FIXED)))
-                .withMessage("mode fixed needs count, and no other mode does");
+                .withMessage("count must be set with mode fixed, and only with that mode");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> with("share", Optional.of(new Probability(0.1))))
-                .withMessage("mode percent needs share, and no other mode does");
+                .withMessage("share must be set with mode percent, and only with that mode");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> with("mode", Optional.of(Mode.FIXED), "count", Optional.of(0)))
-                .withMessage("count must be at least 1, but was 0");
+                .withMessage("count must be at least 1; got 0");
     }
 }

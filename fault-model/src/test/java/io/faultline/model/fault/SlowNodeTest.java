@@ -151,12 +151,12 @@ class SlowNodeTest {
     void slowMeansSlower() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> slow(0.5, 1))
-                .withMessage("factor lies between 1 and 1000000, but was 0.5");
+                .withMessage("factor must be between 1 and 1000000; got 0.5");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> slow(1, 0))
                 .withMessageStartingWith("overhead must");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new SlowNode(Selector.NOBODY, 2, Duration.ZERO))
-                .withMessage("slow-node needs nodes");
+                .withMessage("slow-node must specify nodes");
     }
 }

@@ -137,7 +137,7 @@ class StatedOutageTest {
     @Test
     void anOutageNeedsAPlace() {
         assertThatThrownBy(() -> new RackOutage(List.of()))
-                .hasMessage("rack-outage needs at least one name");
+                .hasMessage("rack-outage must list at least one name");
     }
 
     @Test

@@ -59,6 +59,6 @@ class ThreadStarvationTest {
         assertThatIllegalArgumentException().isThrownBy(() -> starvation(8, 8));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ThreadStarvation(Selector.NOBODY, 1, 2))
-                .withMessage("thread-starvation needs nodes");
+                .withMessage("thread-starvation must specify nodes");
     }
 }

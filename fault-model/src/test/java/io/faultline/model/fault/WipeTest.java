@@ -260,6 +260,6 @@ class WipeTest {
     void aWipeNamesNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Wipe(Selector.NOBODY))
-                .withMessage("wipe needs nodes");
+                .withMessage("wipe must specify nodes");
     }
 }

@@ -124,6 +124,6 @@ class JobsTest {
     void twoJobsOfOneNameAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> jobs(Assignment.LEAST_LOADED, job("j1", P2, 1)))
-                .withMessage("there are two jobs 'j1'");
+                .withMessage("job names must be unique; got 'j1' twice");
     }
 }

@@ -272,7 +272,7 @@ class ElectionTest {
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(Elections.ofFive(), "ineligible", List.of(N0)))
-                .withMessage("n0 cannot be first, since it is ineligible");
+                .withMessage("first must not be an ineligible member; got n0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(Elections.ofFive(), "timeout", Settings.millis(0)))
                 .withMessage("timeout must be longer than 0");

@@ -93,7 +93,7 @@ class LockstepTest {
     void aSliceTakesTime() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Lockstep(Duration.ZERO, Duration.ZERO, 1))
-                .withMessage("slice must be longer than 0, but was 0.000s");
+                .withMessage("slice must be longer than 0; got 0.000s");
     }
 
     @Test

@@ -80,7 +80,7 @@ class HealthChecksTest {
                                 3,
                                 Duration.ofSeconds(1),
                                 Duration.ZERO))
-                .withMessage("period must be longer than 0, but was 0.000s");
+                .withMessage("period must be longer than 0; got 0.000s");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new HealthChecks(
@@ -90,6 +90,6 @@ class HealthChecksTest {
                                 0,
                                 Duration.ofSeconds(1),
                                 Duration.ZERO))
-                .withMessage("failures must be at least 1, but was 0");
+                .withMessage("failures must be at least 1; got 0");
     }
 }

@@ -583,10 +583,10 @@ class MemberTest {
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> members("declaredFailed", Optional.empty()))
-                .withMessage("members need one of declaredFailed, noQuorum and leaseOver");
+                .withMessage("members must set at least one of declaredFailed, noQuorum and leaseOver");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> members("declaredFailed", Optional.of(Reaction.PAUSE)))
-                .withMessageContaining("pause is for noQuorum");
+                .withMessageContaining("pause applies only to noQuorum");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new MemberLease(

@@ -123,15 +123,15 @@ class AlertRuleTest {
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(Settings.monitor(), "poll", Duration.ZERO))
-                .withMessage("poll must be longer than 0, but was 0.000s");
+                .withMessage("poll must be longer than 0; got 0.000s");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(Settings.monitor(), "history", 0))
-                .withMessage("history must be at least 1, but was 0");
+                .withMessage("history must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(Settings.limits(), "queued", -1))
-                .withMessage("queued must not be negative, but was -1");
+                .withMessage("queued must not be negative; got -1");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(Settings.limits(), "draining", Duration.ofMillis(-1)))
-                .withMessage("draining must not be negative, but was -0.001s");
+                .withMessage("draining must not be negative; got -0.001s");
     }
 }

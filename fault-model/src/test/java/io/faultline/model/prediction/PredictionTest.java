@@ -227,7 +227,7 @@ class PredictionTest {
     void withoutPrecisionThereWouldBeNoEndOfFalseAlarms() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Changed.in(EXACT, "precision", Probability.NEVER))
-                .withMessageContaining("precision must be more than 0%");
+                .withMessageContaining("precision must be above 0%");
     }
 
     /// A disk is slow from 5 to 30 minutes, and its machine fails after 20.
@@ -264,6 +264,6 @@ class PredictionTest {
                                 new Probability(0.5),
                                 "predictor",
                                 Optional.of(any)))
-                .withMessageContaining("those of the oracle");
+                .withMessageContaining("apply only to the oracle");
     }
 }

@@ -255,12 +255,12 @@ class BrakesTest {
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings("burst", 2))
-                .withMessage("burst needs a rate");
+                .withMessage("burst requires rate");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings("perNode", Optional.of(0)))
-                .withMessage("perNode must be at least 1, but was 0");
+                .withMessage("perNode must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings().recovery("contention", Contention.COLLIDE))
-                .withMessage("brakes have recoveries wait in line, so contention must be queue");
+                .withMessage("contention must be queue if brakes is set, because throttled recoveries wait in a queue");
     }
 }

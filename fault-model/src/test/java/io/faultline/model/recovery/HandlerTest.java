@@ -233,7 +233,7 @@ class HandlerTest {
             assertThatIllegalArgumentException()
                     .isThrownBy(() ->
                             Settings.of(3).protocol("handlers", Map.of(name, new NodeId("n0"))))
-                    .withMessageContaining("names that begin with a capital letter")
+                    .withMessageContaining("names of handlers must begin with a capital letter")
                     .withMessageContaining("'" + name + "'");
         }
     }
@@ -242,9 +242,9 @@ class HandlerTest {
     void actionsNeedPartitions() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Suspect(List.of(), Optional.empty()))
-                .withMessage("suspect needs partitions");
+                .withMessage("suspect must list one or more partitions");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Confirm(List.of(), Optional.empty()))
-                .withMessage("confirm needs partitions");
+                .withMessage("confirm must list one or more partitions");
     }
 }

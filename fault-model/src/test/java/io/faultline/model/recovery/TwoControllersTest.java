@@ -122,7 +122,7 @@ class TwoControllersTest {
         var run = new TestRun(Settings.of(5));
         assertThatIllegalStateException()
                 .isThrownBy(() -> run.world().coordinator().appoint(2))
-                .withMessage("coordinator already holds the mandate of term 1");
+                .withMessage("coordinator is already the leader in term 1");
     }
 
     @Test

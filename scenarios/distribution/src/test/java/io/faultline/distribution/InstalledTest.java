@@ -104,7 +104,7 @@ class InstalledTest {
         var run = start(folder, home.resolve("faultline").toString(), "run", "three-regions");
         assertThat(said(run))
                 .startsWith("faultline: cannot write ")
-                .endsWith("; name another folder with --out\n");
+                .endsWith("; choose another directory with --out\n");
         assertThat(run.waitFor()).isEqualTo(CANNOT_WRITE);
     }
 

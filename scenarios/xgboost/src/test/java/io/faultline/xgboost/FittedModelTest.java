@@ -112,9 +112,9 @@ class FittedModelTest {
     void withoutAModelOrFailuresThereIsAnExplanation() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FittedModel("nowhere.json"))
-                .withMessageContaining("Training writes one");
+                .withMessageContaining("create one with io.faultline.xgboost.Training");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Training.fit(List.of()))
-                .withMessageContaining("needs crashes or wipes");
+                .withMessageContaining("must have crashes or wipes");
     }
 }

@@ -69,7 +69,7 @@ class AnswerTest {
         assertThat(ann).hasToString("Account(ann)").isEqualTo(new Account("ann"));
         simulation.within(() -> assertThat(ann).hasToString("Account(ann)"));
         assertThat(simulation.pending()).isZero();
-        assertThatThrownBy(ann::getOwner).hasMessageStartingWith("Account(ann).getOwner() needs");
+        assertThatThrownBy(ann::getOwner).hasMessageStartingWith("Account(ann).getOwner() requires");
     }
 
     @Test
@@ -167,7 +167,6 @@ class AnswerTest {
         simulation.within(() -> new Sleepy().speak());
         assertThatThrownBy(simulation::run)
                 .hasRootCauseMessage(
-                        "Sleepy.speak() cannot wait for the end of its sleep in toString, equals,"
-                                + " hashCode or compareTo, which answer at once");
+                        "Sleepy.speak() cannot wait for the end of its sleep in toString, equals, hashCode or compareTo, which must return immediately");
     }
 }

@@ -180,9 +180,7 @@ class EntityTest {
         assertThatThrownBy(() -> new Speaker().say("x"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(
-                        "Speaker.say(x) needs a run, and thread main has none: call it from an"
-                            + " event, or inside Simulation.within(…), on the thread that runs the"
-                            + " simulation");
-        assertThatThrownBy(() -> Kronos.sleep(1)).hasMessageContaining("Kronos.sleep needs a run");
+                        "Speaker.say(x) requires a running simulation, but thread main has none: call it from an event, or inside Simulation.within(…), on the thread that runs the simulation");
+        assertThatThrownBy(() -> Kronos.sleep(1)).hasMessageContaining("Kronos.sleep requires a running simulation");
     }
 }

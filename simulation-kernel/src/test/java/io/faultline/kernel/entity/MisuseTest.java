@@ -68,33 +68,27 @@ class MisuseTest {
     void timeCannotBeTurnedBack() {
         fails(
                 pump::sleepBackwards,
-                "run failed at 0.000s in pump.sleepBackwards(): java.lang.IllegalArgumentException:"
-                        + " sleep of -0.000000001s at 0.000s would turn time back; it must be zero"
-                        + " or more; seed 7; replay with: the same model and seed 7");
-        fails(pump::waitBackwards, "a sleep of -0.000000001s at 0.000s would turn time back");
-        fails(pump::postBackwards, "a delay of -0.000000001s at 0.000s would turn time back");
+                "run failed at 0.000s in pump.sleepBackwards(): java.lang.IllegalArgumentException: sleep must not be negative; got -0.000000001s at 0.000s; seed 7; replay with: the same model and seed 7");
+        fails(pump::waitBackwards, "a sleep must not be negative; got -0.000000001s at 0.000s");
+        fails(pump::postBackwards, "a delay must not be negative; got -0.000000001s at 0.000s");
     }
 
     @Test
     void aPriorityHasItsRange() {
         fails(
                 pump::postWithAPriorityBelowAll,
-                "pump.postWithAPriorityBelowAll(): java.lang.IllegalArgumentException: a priority"
-                        + " lies in [0, 8388607], but was -1");
-        fails(pump::postWithAPriorityAboveAll, "a priority lies in [0, 8388607], but was 8388608");
+                "pump.postWithAPriorityBelowAll(): java.lang.IllegalArgumentException: a priority must be in [0, 8388607]; got -1");
+        fails(pump::postWithAPriorityAboveAll, "a priority must be in [0, 8388607]; got 8388608");
     }
 
     @Test
     void aTimerPostsExactlyOneEvent() {
         fails(
                 pump::setATimerForNothing,
-                "pump.setATimerForNothing(): java.lang.IllegalStateException: a timer posts exactly"
-                        + " one event, but this one posted 0; does it call an event method, and not"
-                        + " by super?");
+                "pump.setATimerForNothing(): java.lang.IllegalStateException: a timer must post exactly one event, but posted 0; it must call an event method, and not through super");
         fails(
                 pump::setATimerForTwo,
-                "pump.setATimerForTwo(): java.lang.IllegalStateException: a timer posts exactly one"
-                        + " event, but this one posted 2");
+                "pump.setATimerForTwo(): java.lang.IllegalStateException: a timer must post exactly one event, but posted 2");
     }
 
     @Test
@@ -107,19 +101,16 @@ class MisuseTest {
         simulation.post(event);
         assertThatThrownBy(() -> simulation.post(event))
                 .hasMessage(
-                        "the event run() was posted before, for 0.000s: an event object is posted"
-                                + " once, so make another for every time");
+                        "the event run() was already posted for 0.000s: an event object can be posted only once, so create a new one each time");
         simulation.runUntil(new SimTime(5));
-        assertThatThrownBy(() -> simulation.post(event)).hasMessageContaining("was posted before");
+        assertThatThrownBy(() -> simulation.post(event)).hasMessageContaining("was already posted");
     }
 
     @Test
     void aForeignThreadCannotCallAnEvent() throws Exception {
         assertThat(thrownOnAnotherThread(pump::stroke))
                 .hasMessage(
-                        "pump.stroke() needs a run, and thread other has none: call it from an"
-                                + " event, or inside Simulation.within(…), on the thread that runs"
-                                + " the simulation");
+                        "pump.stroke() requires a running simulation, but thread other has none: call it from an event, or inside Simulation.within(…), on the thread that runs the simulation");
     }
 
     @Test
@@ -143,10 +134,7 @@ class MisuseTest {
     }
 
     private static String inUse(String what) {
-        return "this simulation is in use on thread main, so "
-                + what
-                + " on thread other: a simulation and its entities belong to one thread at a time;"
-                + " give each thread its own";
+        return "this simulation is in use on thread main, so " + what + " on thread other: a simulation and its entities belong to one thread at a time; give each thread its own simulation";
     }
 
     @Test
@@ -210,8 +198,7 @@ class MisuseTest {
         assertThatThrownBy(simulation::run)
                 .cause()
                 .hasMessage(
-                        "governor.runItself() cannot run the simulation that it is an event of:"
-                                + " post what is to happen, and it will");
+                        "governor.runItself() cannot run its own simulation: post an event instead");
         simulation.within(new Governor()::stepItself);
         assertThatThrownBy(simulation::run)
                 .hasMessageContaining("governor.stepItself() cannot run");
@@ -223,8 +210,7 @@ class MisuseTest {
         assertThatThrownBy(simulation::run)
                 .cause()
                 .hasMessage(
-                        "Simulation.within is for code outside the order of events, but"
-                                + " governor.setItselfUp() is an event: make the calls directly");
+                        "Simulation.within must be called outside events, but governor.setItselfUp() is an event: make the calls directly");
     }
 
     @Test
@@ -250,11 +236,9 @@ class MisuseTest {
     void onlyAnEventCanWait() {
         assertThatThrownBy(() -> simulation.within(() -> Kronos.blockingSleep(1)))
                 .hasMessage(
-                        "only an event can wait for the end of its sleep; this is code outside the"
-                                + " order of events, such as that of Simulation.within: make the"
-                                + " blocking call in an event method");
+                        "only an event can wait for the end of its sleep, but this code runs outside events (for example in Simulation.within): make the blocking call in an event method");
         assertThatThrownBy(() -> Kronos.blockingSleep(1))
-                .hasMessageStartingWith("Kronos.blockingSleep needs a run");
+                .hasMessageStartingWith("Kronos.blockingSleep requires a running simulation");
     }
 
     private void fails(Runnable event, String... words) {

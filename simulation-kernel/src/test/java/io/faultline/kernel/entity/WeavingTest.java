@@ -604,8 +604,8 @@ class WeavingTest {
         assertThat(messages)
                 .singleElement()
                 .asString()
-                .startsWith("ERROR: faultline-weaver works inside javac, but this build puts")
-                .endsWith("build with Maven, or have the IDE do so");
+                .startsWith("ERROR: faultline-weaver must run directly inside javac, but this build wraps the compiler")
+                .endsWith("build with Maven, or delegate the IDE's build to Maven");
     }
 
     /// As tools do it that keep what they compile in memory.
@@ -688,8 +688,7 @@ class WeavingTest {
         assertThat(compilation.succeeded()).isFalse();
         assertThat(compilation.messages())
                 .containsExactly(
-                        "error: the @Entity Node cannot be woven: its method start$Node() has the"
-                                + " name that the body of start() is to have; rename it");
+                        "error: the @Entity Node cannot be woven: its method start$Node() has the name that the weaver needs for the body of start(); rename it");
         assertThat(compilation.classFiles()).isEmpty();
     }
 }

@@ -194,9 +194,7 @@ class SimulationExtensionTest {
                                 finishedWithFailure(
                                         message(text ->
                                                 text.contains(
-                                                        "#saysTwiceHowOften: a @SimulationTest has"
-                                                                + " no repetitions where another"
-                                                                + " annotation says how often")))));
+                                                        "#saysTwiceHowOften: @SimulationTest must not set repetitions when another annotation determines how often")))));
         assertThat(printed.toString())
                 .contains("#fails [1] ")
                 .contains("ann")
@@ -273,10 +271,7 @@ class SimulationExtensionTest {
                         event(
                                 finishedWithFailure(
                                         message(
-                                                Bad.class.getName()
-                                                        + "#neverRuns: the repetitions of a"
-                                                        + " @SimulationTest are at least 1, but"
-                                                        + " were 0"))));
+                                                Bad.class.getName() + "#neverRuns: the repetitions of a @SimulationTest must be at least 1; got 0"))));
     }
 
     private static Events run(Class<?> tests) {

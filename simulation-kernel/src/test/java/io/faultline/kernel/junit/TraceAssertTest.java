@@ -74,7 +74,7 @@ class TraceAssertTest {
         trace.observed(Stopped.class).then(Stopped.class).once().by("right");
         says(
                 () -> trace.observed(Stopped.class).then(Beat.class),
-                "no Beat after the first Stopped was observed, but\n  0.000s left Beat[n=1]\n");
+                "expected Beat after the first Stopped, but observed\n  0.000s left Beat[n=1]\n");
     }
 
     @Test
@@ -82,14 +82,14 @@ class TraceAssertTest {
         says(
                 () -> trace.observed(Restarted.class),
                 """
-                no Restarted was observed, but
+                expected Restarted, but observed
                   0.000s left Beat[n=1]
                   0.000000005s right Beat[n=1]
                 """);
         says(
                 () -> trace.observed(Beat.class).by("left").at(new SimTime(7)),
                 """
-                no Beat by left was observed at 0.000000007s, but
+                expected Beat by left at 0.000000007s, but observed
                   0.000s left Beat[n=1]
                   0.00000001s left Beat[n=2]
                   0.00000002s left Beat[n=3]
@@ -97,23 +97,23 @@ class TraceAssertTest {
         says(
                 () -> trace.observed(Stopped.class).once(),
                 """
-                1 × Stopped was to be observed, but 2 were:
+                expected 1 × Stopped, but observed 2:
                   0.00000003s left Stopped[]
                   0.000000035s right Stopped[]
                 """);
         says(
                 () -> trace.observed(Beat.class).where(beat -> beat.n() > 3),
-                "no Beat was observed of that kind, but\n");
+                "expected Beat matching the condition, but observed\n");
         says(
                 () -> trace.never(Stopped.class),
                 """
-                no Stopped was to be observed, but
+                expected no Stopped, but observed
                   0.00000003s left Stopped[]
                   0.000000035s right Stopped[]
                 """);
         says(
                 () -> TraceAssert.of(new Simulation(1)).observed(Beat.class),
-                "no Beat was observed, but nothing was");
+                "expected Beat, but observed nothing");
     }
 
     private static void says(ThrowingCallable check, String words) {

@@ -112,7 +112,7 @@ class AwaitedTest {
                     var sack = flour.taking(30);
                     say(Awaited.all(8, oven, sack) + " " + oven.isHere() + " " + sack.isHere());
                     ovens.release(oven.get());
-                    assertThatThrownBy(sack::get).hasMessageContaining("did not come");
+                    assertThatThrownBy(sack::get).hasMessageContaining("has not arrived");
                 });
         stage.at(9, "bob", () -> flour.put(40));
         stage.run();
@@ -158,6 +158,6 @@ class AwaitedTest {
                     Awaited.all(order, order);
                 });
         assertThatThrownBy(stage::run)
-                .hasMessageContaining("an element of store orders is awaited already");
+                .hasMessageContaining("an element of store orders is already being awaited");
     }
 }

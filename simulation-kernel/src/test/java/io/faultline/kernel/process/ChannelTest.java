@@ -231,9 +231,9 @@ class ChannelTest {
         stage.at(0, "ann", () -> channel.put(null));
         assertThatThrownBy(stage::run)
                 .hasCauseInstanceOf(NullPointerException.class)
-                .hasMessageContaining("channel post carries no null");
+                .hasMessageContaining("an element of channel post must not be null");
         stage.at(0, "ann", () -> channel.offer(null));
-        assertThatThrownBy(stage::run).hasMessageContaining("carries no null");
+        assertThatThrownBy(stage::run).hasMessageContaining("must not be null");
     }
 
     @Test
@@ -241,16 +241,15 @@ class ChannelTest {
         stage.at(0, "ann", () -> channel.take(-1));
         assertThatThrownBy(stage::run)
                 .hasMessageContaining(
-                        "Channel.take of post: a time-out must be zero or more, but was"
-                                + " -0.000000001s");
+                        "Channel.take of post: the timeout must not be negative; got -0.000000001s");
     }
 
     @Test
     void aChannelIsMadeInARunAndBelongsToIt() {
         assertThatThrownBy(() -> new Channel<String>("post"))
-                .hasMessageContaining("new Channel needs a run");
+                .hasMessageContaining("new Channel requires a running simulation");
         assertThatThrownBy(() -> new Simulation(2).within(channel::poll))
-                .hasMessage("Channel.poll: post belongs to another run; make one for each");
+                .hasMessage("Channel.poll: post belongs to another run; create one for each run");
         assertThatThrownBy(() -> stage.make(() -> new Channel<String>(" ")))
                 .hasMessage("the name of a Channel must not be blank");
     }

@@ -235,6 +235,6 @@ class InterruptionTest {
         assertThat(stage.said()).containsExactly("10 ann: interrupted: stop");
         assertThatIllegalStateException()
                 .isThrownBy(() -> stage.make(Kronos::running))
-                .withMessageContaining("Kronos.running is for events");
+                .withMessageContaining("Kronos.running must be called from an event");
     }
 }

@@ -127,6 +127,6 @@ class PreemptionTest {
         stage.at(0, "ann", () -> desk.preempt(1, LONG, 0));
         assertThatThrownBy(stage::run)
                 .hasMessageContaining(
-                        "the places of desk cannot be taken away; make it by Resource.preemptible");
+                        "desk is not preemptible; create it with Resource.preemptible");
     }
 }

@@ -143,14 +143,14 @@ class ResourceTest {
                 });
         assertThatThrownBy(stage::run)
                 .hasCauseInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("cannot release 2 of tellers: no more than 1 of 3 taken");
+                .hasMessageContaining("cannot release 2 of tellers: only 1 of 3 taken");
     }
 
     @Test
     void wantingMoreThanThereIsIsAnError() {
         stage.at(0, "ann", () -> tellers.acquire(4));
         assertThatThrownBy(stage::run)
-                .hasMessageContaining("cannot acquire 4 of tellers: it takes from 1 to 3");
+                .hasMessageContaining("cannot acquire 4 of tellers: the amount must be between 1 and 3");
     }
 
     @Test

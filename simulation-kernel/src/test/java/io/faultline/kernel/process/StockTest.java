@@ -77,9 +77,9 @@ class StockTest {
     void anAmountThatNeverFitsIsRefused() {
         takes(0, "ann", 101);
         assertThatThrownBy(stage::run)
-                .hasMessageContaining("cannot take 101: stock petrol moves from 1 to 100 at once");
+                .hasMessageContaining("cannot take 101: the amount for stock petrol must be between 1 and 100");
         assertThatThrownBy(() -> stage.make(() -> new Stock("petrol", 100, 101)))
-                .hasMessage("petrol must begin with 0 to 100, but the level was 101");
+                .hasMessage("the initial level of petrol must be between 0 and 100; got 101");
     }
 
     @Test

@@ -114,7 +114,7 @@ class SuspensionTest {
         var signal = stage.make(() -> new Signal("green light"));
         stage.at(0, "ann", () -> Kronos.after(10, signal::await));
         assertThatThrownBy(stage::run)
-                .hasMessageContaining("among the calls of Kronos.after, timer or every");
+                .hasMessageContaining("inside Kronos.after, timer or every");
     }
 
     static final class Greedy {

@@ -168,7 +168,7 @@ class TaskTest {
                             .hasMessage("task cooking was called off before it began: no hunger");
                 });
         stage.run();
-        assertThat(stage.said()).containsExactly("0 ann: task cooking (to begin) true");
+        assertThat(stage.said()).containsExactly("0 ann: task cooking (not started) true");
     }
 
     @Test

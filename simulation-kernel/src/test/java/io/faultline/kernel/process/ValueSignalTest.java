@@ -47,6 +47,6 @@ class ValueSignalTest {
     @Test
     void nullIsRefused() {
         assertThatThrownBy(() -> price.signal(null))
-                .hasMessage("signal price carries no null; a Signal is one without a value");
+                .hasMessage("the value of signal price must not be null; use Signal if there is no value");
     }
 }

@@ -272,41 +272,41 @@ class DistributionContractTest {
                 assertThatIllegalArgumentException()
                         .isThrownBy(() -> replace(sample.distribution(), component, v -> bad))
                         .withMessageContaining(component.getName())
-                        .withMessageEndingWith("must be finite, but was " + bad);
+                        .withMessageEndingWith("must be finite; got " + bad);
             }
         }
     }
 
     @Test
     void aParameterOutOfRangeIsRejectedByNameAndValue() {
-        assertRejected(() -> new Uniform(3, 3), "hi must be greater than lo (3.0), but was 3.0");
-        assertRejected(() -> new Uniform(3, -2), "hi must be greater than lo (3.0), but was -2.0");
+        assertRejected(() -> new Uniform(3, 3), "hi must be greater than lo (3.0); got 3.0");
+        assertRejected(() -> new Uniform(3, -2), "hi must be greater than lo (3.0); got -2.0");
         assertRejected(
-                () -> new Uniform(-1e308, 1e308), "hi - lo must be finite, but was Infinity");
-        assertRejected(() -> new Exponential(-3), "mean must be positive, but was -3.0");
-        assertRejected(() -> new Exponential(0), "mean must be positive, but was 0.0");
-        assertRejected(() -> new LogNormal(-1, 2), "p50 must be positive, but was -1.0");
+                () -> new Uniform(-1e308, 1e308), "hi - lo must be finite; got Infinity");
+        assertRejected(() -> new Exponential(-3), "mean must be positive; got -3.0");
+        assertRejected(() -> new Exponential(0), "mean must be positive; got 0.0");
+        assertRejected(() -> new LogNormal(-1, 2), "p50 must be positive; got -1.0");
         assertRejected(
-                () -> new LogNormal(10, 9), "p99 must be greater than p50 (10.0), but was 9.0");
-        assertRejected(() -> new Gamma(-1, 2), "shape must be positive, but was -1.0");
-        assertRejected(() -> new Gamma(1, -2), "mean must be positive, but was -2.0");
-        assertRejected(() -> Gamma.erlang(0, 2), "k must be positive, but was 0.0");
-        assertRejected(() -> new Weibull(0, 2), "shape must be positive, but was 0.0");
-        assertRejected(() -> new Weibull(1, -2), "scale must be positive, but was -2.0");
-        assertRejected(() -> new Pareto(0, 2), "shape must be positive, but was 0.0");
-        assertRejected(() -> new Pareto(1, 0), "scale must be positive, but was 0.0");
-        assertRejected(() -> new Empirical(List.of()), "values must not be empty, but was []");
-        assertRejected(() -> new Normal(1, 0), "deviation must be positive, but was 0.0");
-        assertRejected(() -> new Triangular(1, 4, 3), "mode must lie in [1.0, 3.0], but was 4.0");
+                () -> new LogNormal(10, 9), "p99 must be greater than p50 (10.0); got 9.0");
+        assertRejected(() -> new Gamma(-1, 2), "shape must be positive; got -1.0");
+        assertRejected(() -> new Gamma(1, -2), "mean must be positive; got -2.0");
+        assertRejected(() -> Gamma.erlang(0, 2), "k must be positive; got 0.0");
+        assertRejected(() -> new Weibull(0, 2), "shape must be positive; got 0.0");
+        assertRejected(() -> new Weibull(1, -2), "scale must be positive; got -2.0");
+        assertRejected(() -> new Pareto(0, 2), "shape must be positive; got 0.0");
+        assertRejected(() -> new Pareto(1, 0), "scale must be positive; got 0.0");
+        assertRejected(() -> new Empirical(List.of()), "values must not be empty");
+        assertRejected(() -> new Normal(1, 0), "deviation must be positive; got 0.0");
+        assertRejected(() -> new Triangular(1, 4, 3), "mode must be in [1.0, 3.0]; got 4.0");
         assertRejected(
-                () -> new Triangular(1, 1, 1), "hi must be greater than lo (1.0), but was 1.0");
-        assertRejected(() -> new Beta(0, 1), "alpha must be positive, but was 0.0");
-        assertRejected(() -> new Beta(1, -1), "beta must be positive, but was -1.0");
-        assertRejected(() -> new Poisson(0), "count must be positive, but was 0.0");
-        assertRejected(() -> new Poisson(1, 0), "each must be positive, but was 0.0");
-        assertRejected(() -> new Binomial(0, 0.5), "trials must be positive, but was 0.0");
-        assertRejected(() -> new Binomial(3, 1), "chance must lie in (0, 1), but was 1.0");
-        assertRejected(() -> new Geometric(0), "chance must lie in (0, 1), but was 0.0");
+                () -> new Triangular(1, 1, 1), "hi must be greater than lo (1.0); got 1.0");
+        assertRejected(() -> new Beta(0, 1), "alpha must be positive; got 0.0");
+        assertRejected(() -> new Beta(1, -1), "beta must be positive; got -1.0");
+        assertRejected(() -> new Poisson(0), "count must be positive; got 0.0");
+        assertRejected(() -> new Poisson(1, 0), "each must be positive; got 0.0");
+        assertRejected(() -> new Binomial(0, 0.5), "trials must be positive; got 0.0");
+        assertRejected(() -> new Binomial(3, 1), "chance must be in (0, 1); got 1.0");
+        assertRejected(() -> new Geometric(0), "chance must be in (0, 1); got 0.0");
     }
 
     @ParameterizedTest
@@ -314,7 +314,7 @@ class DistributionContractTest {
     void aProbabilityOutsideTheOpenUnitIntervalIsRejectedByValue(double u) {
         for (var sample : SAMPLES) {
             assertRejected(
-                    () -> sample.distribution().quantile(u), "u must lie in (0, 1), but was " + u);
+                    () -> sample.distribution().quantile(u), "u must be in (0, 1); got " + u);
         }
     }
 
@@ -351,10 +351,10 @@ class DistributionContractTest {
 
     @Test
     void aHistogramAscends() {
-        assertRejected(() -> new Histogram(List.of()), "bars must not be empty, but was []");
+        assertRejected(() -> new Histogram(List.of()), "bars must not be empty");
         assertRejected(
                 () -> Histogram.of(new TreeMap<>(Map.of(1.0, 1L, 2.0, 0L))),
-                "bars must ascend, but Bar[value=2.0, rank=1] does not");
+                "bars must be in ascending order, but Bar[value=2.0, rank=1] is out of order");
     }
 
     @Test

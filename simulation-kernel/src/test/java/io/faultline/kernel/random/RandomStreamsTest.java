@@ -289,13 +289,13 @@ class RandomStreamsTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> stream.nextInt(0))
-                .withMessage("bound must be positive, but was 0");
+                .withMessage("bound must be positive; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> stream.nextBoolean(1.6))
-                .withMessage("probability must lie in [0, 1], but was 1.6");
+                .withMessage("probability must be in [0, 1]; got 1.6");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> stream.nextBoolean(Double.NaN))
-                .withMessage("probability must lie in [0, 1], but was NaN");
+                .withMessage("probability must be in [0, 1]; got NaN");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new RandomStreams(42).stream(" "))
                 .withMessage("stream name must not be blank");

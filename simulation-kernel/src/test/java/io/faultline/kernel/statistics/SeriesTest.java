@@ -108,14 +108,14 @@ class SeriesTest {
         var growing = Series.of(IntStream.range(0, 1_000).asDoubleStream().toArray());
         assertThat(growing.warmUp()).isEmpty();
         assertThatThrownBy(growing::withoutWarmUp)
-                .hasMessage("in 1000 values the run has not settled; run it for longer");
+                .hasMessage("the run has not reached a steady state after 1000 values; run it for longer");
     }
 
     @Test
     void whatDoesNotFillABatchIsLeftOutAtTheBeginning() {
         assertThat(Series.of(9, 1, 3, 5, 7).batches(2).values()).containsExactly(2, 6);
         assertThatThrownBy(() -> Series.of(1, 2).batches(3))
-                .hasMessageStartingWith("cannot cut 2 values into 3 batches");
+                .hasMessageStartingWith("cannot divide 2 values into 3 batches");
     }
 
     @Test

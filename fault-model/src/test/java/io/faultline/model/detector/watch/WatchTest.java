@@ -126,13 +126,13 @@ class WatchTest {
     void numbersThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Ring(0, 1, Optional.empty()))
-                .withMessage("neighbours must be at least 1, but was 0");
+                .withMessage("neighbours must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Ring(3, 4, Optional.empty()))
-                .withMessage("accusers lies in [1, 3], but was 4");
+                .withMessage("accusers must be in [1, 3]; got 4");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FullMesh(0, Optional.empty()))
-                .withMessage("accusers must be at least 1, but was 0");
+                .withMessage("accusers must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new Votes(
@@ -142,9 +142,9 @@ class WatchTest {
                                 true,
                                 new Constant(0),
                                 Votes.Way.ALONE))
-                .withMessage("every must be longer than 0, but was 0.000s");
+                .withMessage("every must be longer than 0; got 0.000s");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Tree(1))
-                .withMessage("fanOut must be at least 2, but was 1");
+                .withMessage("fanOut must be at least 2; got 1");
     }
 }
