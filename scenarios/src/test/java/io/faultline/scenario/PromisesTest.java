@@ -36,8 +36,7 @@ class PromisesTest {
         assertThat(verdict.exitCode()).isEqualTo(1);
         assertThat(judgement(verdict, "redistribution-at-rest"))
                 .isEqualTo(
-                        "VIOLATED: at 0.650s: the entities of P1 were redistributed although 1"
-                                + " partition had not come to rest");
+                        "VIOLATED: at 0.650s: the entities of P1 were redistributed with operations still in flight on 1 shard");
     }
 
     @Test
@@ -46,7 +45,7 @@ class PromisesTest {
 
         assertThat(verdict.exitCode()).isZero();
         assertThat(judgement(verdict, "breaks redistribution-at-rest"))
-                .startsWith("HELD: broken 1 time: at 0.650s: ");
+                .startsWith("HELD: violated 1 time: at 0.650s: ");
     }
 
     @Test
@@ -55,7 +54,7 @@ class PromisesTest {
 
         assertThat(verdict.exitCode()).isEqualTo(2);
         assertThat(judgement(verdict, "breaks redistribution-at-rest"))
-                .isEqualTo("INCONCLUSIVE: it was kept, so the run has not shown what it should");
+                .isEqualTo("INCONCLUSIVE: the guarantee held, so the run did not show the expected violation");
     }
 
     @Test
@@ -63,9 +62,9 @@ class PromisesTest {
         var tolerant = "expect: { tolerates: [redistribution-at-rest] }";
 
         assertThat(judgement(verdict(BREAKS + tolerant), "tolerates redistribution-at-rest"))
-                .startsWith("HELD: broken 1 time: at 0.650s: ");
+                .startsWith("HELD: violated 1 time: at 0.650s: ");
         assertThat(judgement(verdict(KEEPS + tolerant), "tolerates redistribution-at-rest"))
-                .isEqualTo("HELD: it was kept");
+                .isEqualTo("HELD: the guarantee held");
     }
 
     @Test

@@ -113,9 +113,9 @@ class RunPageTest {
     void aFindingLeadsToItsEventsAndTheirCauses() throws IOException {
         try (var tab = browser.open(page("failures/spinning-recovery"), WIDE, false)) {
             tab.click("[data-finding=\"1\"] a");
-            assertThat(moment(tab)).contains("#1 cascade", "What shows it");
+            assertThat(moment(tab)).contains("#1 cascade", "Evidence");
             tab.click("#moment li:nth-child(2) a");
-            assertThat(moment(tab)).contains("What caused it", "entry");
+            assertThat(moment(tab)).contains("Causes", "entry");
             assertThat(tab.errors()).isEmpty();
         }
     }
@@ -123,9 +123,9 @@ class RunPageTest {
     @Test
     void thePictureOfTheClusterFollowsTheCursorAndMovesIt() throws IOException {
         try (var tab = browser.open(page("museum/redis-jepsen"), WIDE, false)) {
-            assertThat(text(tab, "#cluster .cut")).isEqualTo("whole");
-            tab.click("#cluster button[aria-label=\"To the next change\"]");
-            assertThat(text(tab, "#cluster .cut")).startsWith("cut, A ✕ B");
+            assertThat(text(tab, "#cluster .cut")).isEqualTo("connected");
+            tab.click("#cluster button[aria-label=\"Go to the next change\"]");
+            assertThat(text(tab, "#cluster .cut")).startsWith("split, A ✕ B");
             assertThat(text(tab, "#cluster h4")).isEqualTo("At 10.000s");
             assertThat(text(tab, "#stage .cursor")).isEqualTo("10.000s");
             tab.evaluate("document.querySelector('#cluster input').focus()");

@@ -30,7 +30,7 @@ class ScenarioPageTest {
         assertThat(page)
                 .containsSubsequence("<h5>east</h5>", "<b>n0</b>", "<h5>west</h5>", "<b>n2</b>")
                 .contains("up\nserves buckets ", "shards &amp; &lt;places&gt;")
-                .doesNotContain("When most is wrong");
+                .doesNotContain("Worst moment");
     }
 
     @Test

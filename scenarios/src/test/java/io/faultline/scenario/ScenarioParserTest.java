@@ -71,8 +71,7 @@ class ScenarioParserTest {
                         assertThat(e.problems())
                                 .extracting(Problem::message)
                                 .containsOnly(
-                                        "'message-lost' needs messages to be observed, but"
-                                                + " observe.messages is false")
+                                        "'message-lost' requires recorded messages, but observe.messages is false")
                                 .hasSize(2));
     }
 
@@ -259,8 +258,7 @@ class ScenarioParserTest {
     void wrongSettingsAreSaidWithTheOption() {
         assertThat(refusal(Map.of("protocol.detector.suspct", "3s")))
                 .contains(
-                        "--set protocol.detector.suspct=3s: 'detector' needs 'kind'; known:"
-                                + " heartbeat-timeout");
+                        "--set protocol.detector.suspct=3s: 'detector' requires 'kind'; known: heartbeat-timeout");
         assertThat(refusal(Map.of("topology.partition", "3")))
                 .startsWith("--set topology.partition=3: unknown key 'partition'; 'topology' takes")
                 .endsWith("did you mean 'partitions'?");
@@ -270,21 +268,19 @@ class ScenarioParserTest {
                                 + " 1m");
         assertThat(refusal(Map.of("phases.chaos", "")))
                 .isEqualTo(
-                        "--set phases.chaos=: 'chaos' has no value; give it one, or leave the key"
-                                + " out");
+                        "--set phases.chaos=: 'chaos' has no value; give it one, or remove the key");
         assertThat(refusal(Map.of("faults[0].at", "3s")))
-                .startsWith("--set faults[0].at=3s: 'faults' is a mapping, and has no numbers");
+                .startsWith("--set faults[0].at=3s: 'faults' is a mapping and cannot be indexed");
         assertThat(refusal(Map.of("name.first", "x")))
-                .isEqualTo("--set name.first=x: 'name' is a single value; nothing is inside");
-        assertThat(refusal(Map.of("topology..x", "3"))).contains("'topology..x' is no path");
+                .isEqualTo("--set name.first=x: 'name' is a single value and has no nested settings");
+        assertThat(refusal(Map.of("topology..x", "3"))).contains("'topology..x' is not a valid path");
         assertThat(refusal(Map.of("seeed", "3"))).endsWith("— did you mean 'seed'?");
-        assertThat(refusal(Map.of("seed", "[3"))).startsWith("--set seed=[3: not YAML");
+        assertThat(refusal(Map.of("seed", "[3"))).startsWith("--set seed=[3: not valid YAML");
         assertThat(refusal(EVERYTHING, Map.of("faults[7].at", "3s")))
                 .isEqualTo(
-                        "--set faults[7].at=3s: 'faults' has 7 entries, counted from 0; there is no"
-                                + " [7]");
+                        "--set faults[7].at=3s: 'faults' has 7 entries, indexed from 0; there is no [7]");
         assertThat(refusal(EVERYTHING, Map.of("faults.at", "3s")))
-                .isEqualTo("--set faults.at=3s: 'faults' is a list; say which entry: faults[0]");
+                .isEqualTo("--set faults.at=3s: 'faults' is a list and requires an index: faults[0]");
         assertThat(refusal(EVERYTHING, Map.of("suspct", "3s"))).endsWith("mean 'suspect'?");
     }
 
@@ -297,7 +293,7 @@ class ScenarioParserTest {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> parser.parse(folder))
                 .satisfies(e -> assertThat(e.isMissing()).isTrue())
-                .withMessageEndingWith("is a folder, not a scenario file");
+                .withMessageEndingWith("is a directory, not a scenario file");
     }
 
     @Test
@@ -306,9 +302,9 @@ class ScenarioParserTest {
 
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> Source.of("x.yaml", bytes))
-                .withMessage("x.yaml: is not text in UTF-8; save it as such");
+                .withMessage("x.yaml: is not valid UTF-8; save the file as UTF-8");
         assertThat(refusal(new Source("x.yaml", "name: a\u0007b"), Map.of()))
-                .isEqualTo("x.yaml:1:8: U+0007 is not a character of YAML");
+                .isEqualTo("x.yaml:1:8: U+0007 is not allowed in YAML");
     }
 
     @Test

@@ -261,31 +261,30 @@ class ScheduleTest {
     @Test
     void aScheduleThatMakesNoSenseIsRefused() {
         assertThat(refusal("- during: 1s..2s\n  for: 1s\n" + LOSS))
-                .endsWith("'during' says when the fault ends; leave 'for' out");
+                .endsWith("'during' already specifies when the fault ends; remove 'for'");
         assertThat(refusal("- renewal: { between: 1s, repair: 1s }\n  for: 1s\n" + LOSS))
-                .endsWith("'renewal' says when the fault ends; leave 'for' out");
+                .endsWith("'renewal' already specifies when the fault ends; remove 'for'");
         assertThat(refusal("- at: 1s\n  within: 1s..2s\n" + LOSS))
-                .endsWith("'within' goes with every, after and renewal, not with at");
+                .endsWith("'within' must be used with every, after or renewal, not with at");
         assertThat(refusal("- during: 1s..2s\n  times: 2\n" + LOSS))
-                .endsWith("'times' goes with every, after and renewal, not with during");
+                .endsWith("'times' must be used with every, after or renewal, not with during");
         assertThat(refusal("- every: 1s\n  times: 0\n" + LOSS))
-                .endsWith("times must be at least 1, but was 0");
+                .endsWith("times must be at least 1; got 0");
         assertThat(refusal("- every: 0ms\n" + LOSS))
                 .endsWith("every: the period must be longer than 0");
         assertThat(refusal("- every: 20s\n" + LOSS))
-                .endsWith("every 20s is never in a window of 20s");
+                .endsWith("every 20s never fires in a window of 20s; the period must be shorter than the window");
         assertThat(refusal("- every: 1us\n" + LOSS))
-                .endsWith("this fault would strike 20000000 times; 1000000 is the limit");
+                .endsWith("this fault would be injected 20000000 times; the limit is 1000000");
         assertThat(refusal("- renewal: { between: 1us, repair: 1us }\n" + LOSS))
-                .endsWith("this fault would strike 10000000 times; 1000000 is the limit");
+                .endsWith("this fault would be injected 10000000 times; the limit is 1000000");
         assertThat(refusal("- renewal: { between: 0ms, repair: 1s }\n" + LOSS))
-                .endsWith("between must be longer than 0 as a rule");
+                .endsWith("between must have a mean longer than 0");
         assertThat(refusal("- every: 2s\n  within: 10s..40s\n" + LOSS))
-                .endsWith("40s lies after the end of the run, which is at 30s");
+                .endsWith("40s is after the end of the run at 30s");
         assertThat(refusal("- every: 2s\n  within: 20s..25s\n" + LOSS))
                 .endsWith(
-                        "no fault may begin after chaos, which is over at 20s, but this begins at"
-                                + " 20s");
+                        "a fault must begin before chaos ends at 20s; got 20s");
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> scenario(1, "- after: { node-crushed: {} }\n" + LOSS))
                 .withMessageContaining("node-crashed");

@@ -211,7 +211,7 @@ class SketchTest {
                 .isInstanceOf(ScenarioException.class);
         assertThatThrownBy(() -> small().with("seed", new Object()))
                 .hasMessageContaining("java.lang.Object cannot be written in a file");
-        assertThatThrownBy(() -> small().fault("crash")).hasMessageContaining("takes a mapping");
+        assertThatThrownBy(() -> small().fault("crash")).hasMessageContaining("must be a mapping");
     }
 
     @Test

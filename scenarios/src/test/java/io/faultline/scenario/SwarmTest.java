@@ -297,11 +297,11 @@ class SwarmTest {
     @Test
     void mistakesAreSaid() {
         assertMistake("{ kinds: [crsh] }", "unknown fault 'crsh'", "did you mean 'crash'");
-        assertMistake("{ kinds: [crash], without: [crash] }", "no kind of fault is left");
-        assertMistake("{ faults: 0 }", "faults lies in");
-        assertMistake("{ shake: true, faults: -1 }", "faults lies in");
-        assertMistake("{ replace: true, shake: true }", "what is replaced cannot be shaken");
-        assertMistake("{ strength: 0% }", "strength must be more");
+        assertMistake("{ kinds: [crash], without: [crash] }", "at least one kind of fault must remain");
+        assertMistake("{ faults: 0 }", "faults must be between");
+        assertMistake("{ shake: true, faults: -1 }", "faults must be between");
+        assertMistake("{ replace: true, shake: true }", "replace and shake must not both be true");
+        assertMistake("{ strength: 0% }", "strength must be above");
     }
 
     private static void assertMistake(String swarm, String... sentences) {

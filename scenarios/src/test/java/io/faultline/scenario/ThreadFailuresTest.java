@@ -278,6 +278,6 @@ class ThreadFailuresTest {
                                 .chaos("1s")
                                 .never("thread-deadlock")
                                 .scenario())
-                .withMessageContaining("'thread-deadlock' needs programs");
+                .withMessageContaining("'thread-deadlock' requires programs");
     }
 }

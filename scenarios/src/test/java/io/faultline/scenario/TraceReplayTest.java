@@ -110,23 +110,22 @@ class TraceReplayTest {
         assertThat(refusal("node,down,up\nn3,5parsecs,\n"))
                 .startsWith("crashes.csv:2:4: unknown unit 'parsecs'");
         assertThat(refusal("node,down,up\nn3,,\n"))
-                .startsWith("crashes.csv:2:1: 'outages[0]' needs 'down'");
+                .startsWith("crashes.csv:2:1: 'outages[0]' requires 'down'");
         assertThat(refusal("node,down,up\nn3,5s\n"))
                 .startsWith("crashes.csv:2:1: this line has 2 values, but there are 3 columns");
         assertThat(refusal("node,crash,up\nn3,5s,6s\n"))
                 .startsWith(
-                        "crashes.csv:1:1: no column is called 'down'; the first line names the"
-                                + " columns, which are node,down,up");
+                        "crashes.csv:1:1: no column is named 'down'; the first line must name the columns: node,down,up");
         assertThat(refusal("node,down,node\nn3,5s,n4\n"))
-                .startsWith("crashes.csv:1:11: there is a column 'node' already");
+                .startsWith("crashes.csv:1:11: duplicate column 'node'");
         assertThat(refusal("# nothing\n"))
-                .startsWith("crashes.csv: is empty; it has to begin with");
+                .startsWith("crashes.csv: is empty; it must begin with");
         assertThat(refusal("node,down\n"))
-                .startsWith("crashes.csv: has no row below the names of its columns");
+                .startsWith("crashes.csv: has no rows below the header");
         assertThat(refusal("node,down\nn1,60s\n"))
-                .startsWith("crashes.csv:2:1: no fault may begin after chaos");
+                .startsWith("crashes.csv:2:1: a fault must begin before chaos ends");
         assertThat(refusal("node,down\nn1,90s\n"))
-                .startsWith("crashes.csv:2:1: 95s lies after the end of the run");
+                .startsWith("crashes.csv:2:1: 95s is after the end of the run");
     }
 
     @Test
@@ -155,8 +154,7 @@ class TraceReplayTest {
         } catch (ScenarioException e) {
             assertThat(e.getMessage())
                     .startsWith(
-                            "typed:8:28: 'crashes.csv' cannot be found, since this scenario is not"
-                                    + " read from a file");
+                            "typed:8:28: 'crashes.csv' cannot be resolved, because this scenario was not read from a file");
         }
     }
 

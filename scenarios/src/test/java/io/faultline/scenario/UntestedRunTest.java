@@ -117,7 +117,7 @@ class UntestedRunTest {
                 .contains(
                         "was observed only outside its window, 2.000s to 4.000s (first at 1.000s");
         assertThat(afterLine("stored", ", delay: 10s }").summary())
-                .contains("its delay and jitter put it after its window");
+                .contains("its delay and jitter moved it past its window");
     }
 
     @Test

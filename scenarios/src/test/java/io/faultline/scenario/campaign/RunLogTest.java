@@ -91,7 +91,7 @@ class RunLogTest {
         Files.writeString(file, text.replaceFirst("\n\\{", "\n?"));
         assertThatThrownBy(() -> RunLog.open(file))
                 .isInstanceOf(DamagedResults.class)
-                .hasMessageContaining("damaged");
+                .hasMessageContaining("corrupt");
     }
 
     /// A record is about to be appended.

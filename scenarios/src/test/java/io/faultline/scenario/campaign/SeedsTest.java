@@ -37,7 +37,7 @@ class SeedsTest {
         assertThat(Seeds.from(Long.MAX_VALUE - 1, 2).count()).isEqualTo(2);
         assertThatThrownBy(() -> Seeds.from(Long.MAX_VALUE - 1, 3))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("there are not 3 seeds from 9223372036854775806 on");
+                .hasMessageStartingWith("3 seeds starting at 9223372036854775806 would exceed");
     }
 
     /// Like cards: the next round begins with the player whose turn it is.
@@ -67,7 +67,7 @@ class SeedsTest {
         assertThat(all.part(1, 3).contains(Long.MAX_VALUE)).isTrue(); // 2^64 - 1 is a multiple of 3
         assertThat(all.part(3, 3).contains(Long.MAX_VALUE)).isFalse();
         assertThat(Seeds.ENDLESS.part(2, 4).iterator().next()).isEqualTo(2);
-        assertThatThrownBy(() -> seeds.part(4, 3)).hasMessageContaining("no part 4 of 3");
+        assertThatThrownBy(() -> seeds.part(4, 3)).hasMessageContaining("must be between 1 and 3; got 4");
     }
 
     private static long size(Seeds seeds) {

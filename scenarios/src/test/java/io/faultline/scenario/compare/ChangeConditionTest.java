@@ -59,11 +59,11 @@ class ChangeConditionTest {
             delimiter = '|',
             textBlock =
                     """
-                    detection.latency p99        | cannot read 'detection.latency p99'
-                    detection.latency p99 > 10%  | its number needs a sign
-                    detection.latency p99 > +10  | takes a percentage, or a time in ns
-                    failures > +10s              | takes a percentage or a number
-                    new.signatures > 10%         | takes a number
+                    detection.latency p99        | got 'detection.latency p99'
+                    detection.latency p99 > 10%  | must have a sign
+                    detection.latency p99 > +10  | requires a percentage, or a duration in ns
+                    failures > +10s              | requires a percentage or a number
+                    new.signatures > 10%         | requires a number
                     """)
     void whatMakesNoSenseGetsASentence(String condition, String sentence) {
         assertThatIllegalArgumentException()

@@ -38,10 +38,7 @@ class BlanksTest {
             assertThat(e.problems())
                     .singleElement()
                     .hasToString(
-                            "x.yaml:"
-                                    + place
-                                    + ": U+00A0 stands here, which looks like a space and is none;"
-                                    + " type a space in its place");
+                            "x.yaml:" + place + ": found U+00A0, which looks like a space but is not; replace it with a space");
             return;
         }
         throw new AssertionError("accepted");

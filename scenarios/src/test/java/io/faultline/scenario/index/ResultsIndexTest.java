@@ -72,12 +72,12 @@ class ResultsIndexTest {
         assertThat(rows())
                 .isEqualTo(
                         """
-                        inconclusive damaged|run|./a/torn/result.json|a/torn||the file of results cannot be read|a/torn|1970-01-01 00:07
-                        inconclusive unfinished|unfinished|./a/killed/runs.ndjson|a/killed||goes on, or can go on with --resume|a/killed|1970-01-01 00:06
+                        inconclusive damaged|run|./a/torn/result.json|a/torn||the results file cannot be read|a/torn|1970-01-01 00:07
+                        inconclusive unfinished|unfinished|./a/killed/runs.ndjson|a/killed||still running, or can be continued with --resume|a/killed|1970-01-01 00:06
                         neutral shrunk|shrink|./a/shrunk/shrunk.txt|a|7|violated &lt;b&gt;|a/shrunk|1970-01-01 00:05
                         inconclusive interrupted|sweep|./a/sweep/sweep.json|a|1..2||a/sweep|1970-01-01 00:04
-                        inconclusive inconclusive|search|./a/search/summary.json|a|1..9|0 of 9 runs failed, 9 proved nothing|a/search|1970-01-01 00:03
-                        violated violated|run|./a/1/report.html|a<br><code>--set b=1 2</code>|7|ends badly: split-brain, cascade|a/1|1970-01-01 00:02
+                        inconclusive inconclusive|search|./a/search/summary.json|a|1..9|0 of 9 runs failed, 9 inconclusive|a/search|1970-01-01 00:03
+                        violated violated|run|./a/1/report.html|a<br><code>--set b=1 2</code>|7|severe findings at the end: split-brain, cascade|a/1|1970-01-01 00:02
                         """);
     }
 
@@ -97,7 +97,7 @@ class ResultsIndexTest {
     @Test
     void anEmptyFolderHasAPageToo() throws IOException {
         assertThat(rows()).isEmpty();
-        assertThat(folder.resolve("index.html")).content().contains("There are none yet.");
+        assertThat(folder.resolve("index.html")).content().contains("No results yet.");
     }
 
     @Test

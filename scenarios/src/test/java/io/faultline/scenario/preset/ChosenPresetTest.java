@@ -96,11 +96,11 @@ class ChosenPresetTest {
                     """
                     { kind: patroni, tll: 20s }            | 4:38: unknown setting 'tll' of preset 'patroni'; known: ttl, loop_wait, retry_timeout, file — did you mean 'ttl'?
                     { kind: patroni, ttl: soon }           | 4:43: 'ttl': 'soon' is not a duration
-                    { kind: patroni, ttl: [20s] }          | 4:43: 'ttl' is one value, but this is a list
-                    { ttl: 20s }                           | 4:21: 'preset' has no 'kind'
+                    { kind: patroni, ttl: [20s] }          | 4:43: 'ttl' must be a single value; got a list
+                    { ttl: 20s }                           | 4:21: 'preset' requires 'kind'
                     { kind: patroni, file: patroni.yml }   | 4:44: no such file
-                    { kind: patroni, file: s.yaml }        | 4:44: s.yaml has none of the settings that matter to preset 'patroni': ttl, loop_wait, retry_timeout
-                    { kind: redis-sentinel, master: a }    | 4:53: 'master' chooses a master of a sentinel.conf
+                    { kind: patroni, file: s.yaml }        | 4:44: s.yaml has none of the settings that preset 'patroni' uses (ttl, loop_wait, retry_timeout)
+                    { kind: redis-sentinel, master: a }    | 4:53: 'master' selects a master in a sentinel.conf
                     { kind: kafka-brokers, sessionTimeout: 1s } | 4:29: heartbeat-timeout: heartbeat < suspect <= failure must hold
                     """)
     void whatIsWrongIsSaidWhereItStands(String preset, String message) {

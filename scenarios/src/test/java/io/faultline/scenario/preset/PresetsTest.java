@@ -115,11 +115,7 @@ class PresetsTest {
         written("{ preset: patroni }", remarks);
         assertThat(remarks)
                 .containsExactly(
-                        "preset 'patroni' is not all that the system does; it leaves out that a"
-                            + " replica takes 1 s to 1.5 s until it accepts writes; that PostgreSQL"
-                            + " is restarted for up to 300 s if only that has failed; that only the"
-                            + " holder of the lock accepts writes: here every member answers its"
-                            + " clients");
+                        "preset 'patroni' models only part of the system; it omits the 1 s to 1.5 s that a promoted replica needs before it accepts writes; attempts to restart PostgreSQL for up to 300 s if only PostgreSQL has failed; the rule that only the lock holder accepts writes (here, every member serves its clients)");
     }
 
     @ParameterizedTest
@@ -128,18 +124,18 @@ class PresetsTest {
             nullValues = "-",
             textBlock =
                     """
-                    { kind: zookeeper-sessions, sessionTimeout: 90000 } | sessionTimeout 90s counts as 40s: at least 2 * tickTime at most 20 * tickTime
-                    { kind: zookeeper-sessions, sessionTimeout: 1000 }  | sessionTimeout 1s counts as 4s: at least 2 * tickTime at most 20 * tickTime
-                    { kind: zookeeper-sessions, minSessionTimeout: 24000 } | sessionTimeout 10s counts as 24s: at least minSessionTimeout at most 20 * tickTime
+                    { kind: zookeeper-sessions, sessionTimeout: 90000 } | sessionTimeout 90s is clamped to 40s: at least 2 * tickTime at most 20 * tickTime
+                    { kind: zookeeper-sessions, sessionTimeout: 1000 }  | sessionTimeout 1s is clamped to 4s: at least 2 * tickTime at most 20 * tickTime
+                    { kind: zookeeper-sessions, minSessionTimeout: 24000 } | sessionTimeout 10s is clamped to 24s: at least minSessionTimeout at most 20 * tickTime
                     { kind: zookeeper-sessions, sessionTimeout: 40000 } | -
-                    { kind: patroni, ttl: 10 }                          | ttl 10s counts as 20s: at least 20s
+                    { kind: patroni, ttl: 10 }                          | ttl 10s is clamped to 20s: at least 20s
                     { kind: redis-cluster, cluster-node-timeout: 9000 } | -
                     { kind: redis-sentinel, down-after-milliseconds: 5000 } | -
                     """)
     void whatTheSystemTakesForLessOrMoreIsRemarked(String preset, String remark) {
         var remarks = new ArrayList<String>();
         written("{ preset: " + preset + " }", remarks);
-        remarks.removeIf(it -> it.contains("leaves out"));
+        remarks.removeIf(it -> it.contains("it omits"));
         if (remark == null) {
             assertThat(remarks).isEmpty();
         } else {

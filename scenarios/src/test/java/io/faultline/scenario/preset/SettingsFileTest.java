@@ -153,8 +153,8 @@ class SettingsFileTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    kafka-brokers | redis.conf | port 7000 | redis.conf has none of the settings that matter
-                    redis-sentinel | sentinel.conf | sentinel monitor a h 1 2¶sentinel monitor b h 2 3 | masters with different settings: a, b; choose one beside 'file', as in 'master: a'
+                    kafka-brokers | redis.conf | port 7000 | redis.conf has none of the settings that preset 'kafka-brokers' uses
+                    redis-sentinel | sentinel.conf | sentinel monitor a h 1 2¶sentinel monitor b h 2 3 | masters with different settings: a, b; choose one next to 'file', as in 'master: a'
                     redis-sentinel, master: c | sentinel.conf | sentinel monitor a h 1 2 | the file has no master 'c'
                     redis-cluster | redis.conf | port 1¶include gone.conf | redis.conf:2:1: no such file: gone.conf
                     redis-cluster | redis.conf | include redis.conf | includes form a cycle
@@ -163,8 +163,8 @@ class SettingsFileTest {
                     pekko | a.conf | include "a.conf" | includes form a cycle
                     pekko | a.conf | include required("gone.conf") | the required include 'gone.conf'
                     pekko | a.conf | pekko.cluster.failure-detector.threshold = ${PATH} | depends on a variable
-                    pekko | a.conf | pekko.cluster.failure-detector = ${elsewhere} | may set heartbeat-interval in a form that is not understood
-                    pekko | a.conf | pekko.cluster = ${elsewhere} { failure-detector.threshold = 3 } | in a form that is not understood
+                    pekko | a.conf | pekko.cluster.failure-detector = ${elsewhere} | may set heartbeat-interval in an unsupported form
+                    pekko | a.conf | pekko.cluster = ${elsewhere} { failure-detector.threshold = 3 } | in an unsupported form
                     hdfs | a.xml | <configuration>¶<property>¶</configuration> | a.xml:3:1: not valid XML
                     hdfs | a.xml | <!DOCTYPE c [<!ENTITY e SYSTEM "b.xml">]><configuration>&e;</configuration>§b.xml¶<property/> | the external entity 'e' is not read
                     hdfs | a.xml | <configuration><xi:include href="gone.xml"/></configuration> | no such file: gone.xml
@@ -176,7 +176,7 @@ class SettingsFileTest {
                     rabbitmq | advanced.config | [{kernel, [{net_ticktime, 120}]}] | expected '.'
                     etcd | a.env | ETCD_ELECTION_TIMEOUT=${T:-1000} | depends on a variable
                     etcd | a.yaml | a: { election-timeout: 1000 }¶b: { election-timeout: 2000 } | b.election-timeout = 2000 differs from a.election-timeout = 1000 in a.yaml:1
-                    cassandra | map.yaml | data: { cassandra.yaml: "phi_convict_threshold: 12" } | may set phi_convict_threshold in a form that is not understood
+                    cassandra | map.yaml | data: { cassandra.yaml: "phi_convict_threshold: 12" } | may set phi_convict_threshold in an unsupported form
                     patroni | a.yml | scope: a¶ ttl: : 3 | a.yml:2:5: not valid YAML
                     """)
     void aFileThatIsNotUnderstoodIsRefused(String preset, String name, String text, String error)
@@ -199,8 +199,8 @@ class SettingsFileTest {
                 .map(remark -> remark.replace("preset 'pekko': ", "").replace("pekko.cluster.", ""))
                 .containsExactly(
                         "did not read gone (no such file), named in a.conf",
-                        "took failure-detector.heartbeat-interval = 2 seconds (2s) from b.conf:2",
-                        "took failure-detector.threshold = 9 from a.conf:4",
+                        "read failure-detector.heartbeat-interval = 2 seconds (2s) from b.conf:2",
+                        "read failure-detector.threshold = 9 from a.conf:4",
                         "ignored pekko.remote.watch-failure-detector.threshold = 4 in a.conf:6",
                         "the scenario overrides split-brain-resolver.stable-after = ${NOT_SET} from"
                                 + " a.conf:7",

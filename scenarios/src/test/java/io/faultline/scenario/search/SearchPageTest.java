@@ -33,7 +33,7 @@ class SearchPageTest {
         assertThat(new SearchPage(report).html())
                 .contains("<span class=\"word\">Failures</span> lossy")
                 .contains(group.getValue().count() + " runs</span> <code>" + group.getKey())
-                .contains("First with seed <b>" + group.getValue().seed() + "</b>")
+                .contains("First seen with seed <b>" + group.getValue().seed() + "</b>")
                 .contains("--seed " + group.getValue().seed() + "</code>")
                 .contains("faultline shrink ")
                 .contains("<td class=\"no\">never</td>");

@@ -61,7 +61,7 @@ class SearchTest {
         assertThat(group.count()).isEqualTo(summary.failures());
         assertThat(report.text())
                 .contains("reproduce: ./faultline run lossy.yaml --seed " + group.seed())
-                .contains("never hit together: crash and detecting, redistributing");
+                .contains("never overlapped: crash and detecting, redistributing");
         assertThat(report.failureProbability()).isPresent();
     }
 
@@ -184,7 +184,7 @@ class SearchTest {
         assertThat(report.ending()).isEqualTo(Campaign.Ending.ALL);
         assertThat(report.summary().runs()).isZero();
         assertThat(report.summary().exitCode()).isEqualTo(2);
-        assertThat(report.text()).contains("nothing is known, since no run was conclusive");
+        assertThat(report.text()).contains("unknown, because no run was conclusive");
     }
 
     /// Five partitions, fixed delays and a crash at a fixed time.
@@ -208,10 +208,10 @@ class SearchTest {
         var seeds = Seeds.parse("1..5");
         var same = search(Lossy.plan(withoutChance("0ms"), seeds), new LocalEngine(2));
         assertThat(same.failureProbability()).isEmpty();
-        assertThat(same.text()).contains("all seeds gave the same run, to the nanosecond");
+        assertThat(same.text()).contains("all seeds produced an identical run");
         var others = search(Lossy.plan(withoutChance("0ms..500ms"), seeds), new LocalEngine(2));
         assertThat(others.failureProbability()).isPresent();
-        assertThat(others.text()).doesNotContain("the same run");
+        assertThat(others.text()).doesNotContain("an identical run");
     }
 
     @Test

@@ -231,7 +231,7 @@ class ShrinkTest {
                         folder.resolve(report.testName() + ".java"),
                         report.test()
                                 .replace("class Big", "public class Big")
-                                .replace("void the", "public void the"));
+                                .replace("void reproduces", "public void reproduces"));
         var compiler = ToolProvider.getSystemJavaCompiler();
         assertThat(
                         compiler.run(
@@ -247,7 +247,7 @@ class ShrinkTest {
                 .isZero();
         try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
             var test = loader.loadClass(report.testName());
-            var method = test.getMethod("theSameGoesWrong");
+            var method = test.getMethod("reproducesTheFailure");
             var constructor = test.getDeclaredConstructor();
             constructor.setAccessible(true);
             method.invoke(constructor.newInstance());
@@ -319,7 +319,7 @@ class ShrinkTest {
         assertThat(report.text())
                 .containsPattern("faults +4 +1\n")
                 .containsPattern("scripted actions +1 +0\n")
-                .containsPattern("partitions +12 +[12]\n")
+                .containsPattern("shards +12 +[12]\n")
                 .containsPattern("virtual time +155.000s ");
     }
 

@@ -44,7 +44,7 @@ class CampaignFolderTest {
             Files.writeString(path.resolve("summary.json"), torn);
             assertThatThrownBy(() -> folder.begin("plan"))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith(path.resolve("summary.json") + " is damaged")
+                    .hasMessageStartingWith(path.resolve("summary.json") + " is corrupt")
                     .hasMessageContaining("--resume " + path)
                     .hasMessageNotContainingAny("JSON", "Unexpected", "token");
         }
@@ -56,8 +56,8 @@ class CampaignFolderTest {
         new CampaignFolder(path, CampaignFolder.Kind.SEARCH).begin("plan").close();
         Files.writeString(path.resolve("runs.ndjson"), "{}\n");
         var sweep = new CampaignFolder(path, CampaignFolder.Kind.SWEEP);
-        assertThatThrownBy(() -> sweep.begin("plan")).hasMessageContaining("has a search");
-        assertThatThrownBy(() -> sweep.resume("plan")).hasMessageContaining("there is no sweep");
+        assertThatThrownBy(() -> sweep.begin("plan")).hasMessageContaining("already contains a search");
+        assertThatThrownBy(() -> sweep.resume("plan")).hasMessageContaining("no sweep found");
     }
 
     private static byte[] bytes(String text) {

@@ -83,16 +83,16 @@ class ConstraintTest {
                     """
                     suspct >= 3s            | 1  | did you mean 'suspect'
                     suspect >= 3 * hartbeat | 16 | did you mean 'heartbeat'
-                    suspect >= 3            | 9  | these cannot be compared: a time and a number
-                    suspect + 1 > 2s        | 9  | these cannot be added: a time and a number
-                    suspect * 2             | 1  | this is no condition
-                    suspect >= (2s          | 12 | this parenthesis is not closed
-                    suspect >= 2s)          | 14 | this is not expected here
+                    suspect >= 3            | 9  | cannot compare a duration with a number
+                    suspect + 1 > 2s        | 9  | cannot add or subtract a duration and a number
+                    suspect * 2             | 1  | a constraint must be a condition
+                    suspect >= (2s          | 12 | unclosed parenthesis
+                    suspect >= 2s)          | 14 | unexpected text
                     suspect >=              | 11 | a setting, a number or a parenthesis
-                    suspect && oneWay       | 9  | on both sides of this there is a condition
-                    pause * 2 > 1           | 7  | not the word 'counted'
-                    suspect / 0 > 1s        | 9  | this divides by 0
-                    size > suspect          | 6  | a size and a time
+                    suspect && oneWay       | 9  | the operands of this operator must be conditions
+                    pause * 2 > 1           | 7  | must be quantities; got the word 'counted'
+                    suspect / 0 > 1s        | 9  | division by zero
+                    size > suspect          | 6  | a size with a duration
                     3parsecs > 1            | 1  | a setting, a number or a parenthesis
                     """)
     void mistakesAreShownWhereTheyAre(String condition, int column, String sentence) {
