@@ -81,8 +81,7 @@ class FindingsTest {
         assertThat(summary(List.of(LOSS)))
                 .contains(
                         "  found  from 0.100s: for 4.900s no majority was up & together",
-                        "         not wanted? never: [\"quorum-loss{permanent}\"]   accepted?"
-                                + " tolerates: [\"quorum-loss{permanent}\"]");
+                        "         to fail on it: never: [\"quorum-loss{permanent}\"]   to accept it: tolerates: [\"quorum-loss{permanent}\"]");
     }
 
     @Test
@@ -109,14 +108,14 @@ class FindingsTest {
                 .contains("<code>quorum-loss{permanent}</code>")
                 .contains("for 4.900s no majority was up &amp; together.")
                 .contains("Certificate: gap")
-                .contains("<td>The largest set is no majority</td>");
+                .contains("<td>The largest connected set is not a majority</td>");
     }
 
     @Test
     void thePageSaysOfASetWhoIsInItAndNumbersWhatWasFound() throws IOException {
         assertThat(Files.readString(new HtmlReport().write(result(List.of(LOSS, LOSS)), folder)))
                 .containsOnlyOnce("<code>quorum-loss{permanent}</code>")
-                .contains("<li>Crashed for good: P0 P1</li>")
+                .contains("<li>Crashed permanently: P0 P1</li>")
                 .contains(">#1</b> From 0.100s", ">#2</b> From 0.100s")
                 .contains("Certificate: gap, 2 facts");
     }

@@ -131,9 +131,9 @@ class HtmlReportTest {
                         "test");
 
         assertThat(page(many))
-                .contains("700 events, 600 of them on this page")
-                .contains("… 100 events are not on this page; events.ndjson has all …");
-        assertThat(page(RESULT)).doesNotContain("on this page<", "are not on this page;");
+                .contains("700 events, 600 shown")
+                .contains("… 100 events omitted; see events.ndjson …");
+        assertThat(page(RESULT)).doesNotContain(" shown<", "omitted; see events.ndjson …");
     }
 
     static List<Figure> figures() {
@@ -196,7 +196,7 @@ class HtmlReportTest {
                         "0.1.0");
 
         assertThat(page(empty))
-                .contains("Nothing was recovered in this run.")
+                .contains("No recovery took place in this run.")
                 .contains("No latency was measured in this run.");
     }
 
@@ -206,7 +206,7 @@ class HtmlReportTest {
         var rows = table.substring(0, table.indexOf("</table>"));
         var folded = table.substring(table.indexOf("</table>"), table.indexOf("<h3>Counts"));
 
-        assertThat(rows).contains("<code>detection.latency</code>", ">From the true beginning");
+        assertThat(rows).contains("<code>detection.latency</code>", ">Time from the actual start");
         assertThat(rows).doesNotContain("data-column=\"n\">0<");
         assertThat(folded).contains("without samples").doesNotContain("detection.latency");
     }

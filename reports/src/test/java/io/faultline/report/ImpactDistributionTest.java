@@ -84,13 +84,13 @@ class ImpactDistributionTest {
                         "    service back: 2 × after 2s / 4s; 1 × never",
                         "  median / worst of 3 runs: availability 99.6 % / 95 %; longest outage 4s"
                                 + " / 50s (seed 2);",
-                        "    slo 5s exceeded in 1 run; 560 requests failed in all; no data lost");
+                        "    SLO 5s exceeded in 1 run; 560 requests failed in total; no data lost");
     }
 
     @Test
     void runsThatDidNotRecordTheirImpactAreNotPassedOffAsCovered() {
         assertThat(String.join("\n", lines(run(1, "crash", "n1", ServiceBack.NEVER, 2000), 7)))
-                .contains("the 1 of 7 runs that recorded their impact");
+                .contains("the 1 of 7 runs with impact data");
         assertThat(ImpactDistribution.EMPTY.table(7)).isEmpty();
     }
 

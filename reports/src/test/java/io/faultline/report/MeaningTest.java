@@ -17,11 +17,11 @@ class MeaningTest {
 
     @ParameterizedTest
     @CsvSource({
-        "never quorum-lost, The partitions believed to be healthy",
-        "sometimes partition-failed, A partition was declared failed",
+        "never quorum-lost, The shards considered healthy",
+        "sometimes partition-failed, A shard was declared failed",
         "eventually all-healthy, All partitions are healthy",
         "never quorum-loss{permanent}, ",
-        "recovery.latency p99<10s, From FAILED to HEALTHY",
+        "recovery.latency p99<10s, Time from FAILED to HEALTHY",
         "no-write-lost, No write is lost",
     })
     void ourNamesHaveOne(String name, String beginning) {

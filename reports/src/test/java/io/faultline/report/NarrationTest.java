@@ -60,17 +60,17 @@ class NarrationTest {
         assertThat(said(new FaultHealed(3, "crash"))).isEqualTo("fault 3 ends: crash");
         assertThat(said(new FaultHealed(3, "crash", 2))).isEqualTo("fault 3 #2 ends: crash");
         assertThat(said(new RoundBroken(7, List.of())))
-                .isEqualTo("round 7 of the barrier is broken");
+                .isEqualTo("barrier round 7 breaks");
         assertThat(said(new KeyRead(0, 5, 0, Duration.ZERO, Duration.ZERO))).isEmpty();
         assertThat(said(new KeyRead(0, 5, 1, Duration.ofSeconds(2), Duration.ZERO)))
                 .isEqualTo(
-                        "a client reads key 0 as it was 1 write ago, which is 2.000s out of date");
+                        "a client reads a stale value of key 0, 1 write and 2.000s out of date");
     }
 
     @Test
     void manyPartitionsAreNamedAsRanges() {
         var missing = IntStream.range(0, 13).mapToObj(PartitionId::new).toList();
-        assertThat(said(new RoundBroken(1, missing))).endsWith("without P0–P12");
-        assertThat(said(new RoundBroken(1, missing.subList(0, 3)))).endsWith("without P0 P1 P2");
+        assertThat(said(new RoundBroken(1, missing))).endsWith("missing P0–P12");
+        assertThat(said(new RoundBroken(1, missing.subList(0, 3)))).endsWith("missing P0 P1 P2");
     }
 }

@@ -106,7 +106,7 @@ class ReportsTest {
     @Test
     void summaryOfSuccessBeginsWithDataThatAreLost() throws IOException {
         assertThat(summary(with(held(), found("no-write-lost", Harm.DATA)), false))
-                .startsWith("HELD  calm: data is lost or wrong (no-write-lost at 1.000s)\n");
+                .startsWith("HELD  calm: data lost or incorrect (no-write-lost at 1.000s)\n");
         assertThat(summary(with(held(), found("no-false-failure", Harm.SERVICE)), false))
                 .startsWith("HELD  calm\n");
     }

@@ -69,9 +69,9 @@ class ClusterMapTest {
 
         var map = map(List.of());
         assertThat(look(map, 1, 0)).isEqualTo("up\nserves buckets 0–3");
-        assertThat(look(map, 2, 0)).isEqualTo("up\ncopies of buckets 0–3");
+        assertThat(look(map, 2, 0)).isEqualTo("up\nreplicates buckets 0–3");
         assertThat(look(map, 1, 1000)).isEqualTo("crashed");
-        assertThat(look(map, 2, 2000)).isEqualTo("up\nserves bucket 2\ncopies of buckets 0–3");
+        assertThat(look(map, 2, 2000)).isEqualTo("up\nserves bucket 2\nreplicates buckets 0–3");
     }
 
     @Test
@@ -82,10 +82,10 @@ class ClusterMapTest {
 
         var map = map(List.of());
         assertThat(map.spots()).hasSize(3);
-        assertThat(ClusterMap.at(time(0), map.charge())).isEqualTo("nobody");
+        assertThat(ClusterMap.at(time(0), map.charge())).isEqualTo("none");
         assertThat(ClusterMap.at(time(1500), map.charge())).isEqualTo("n2 in term 1");
-        assertThat(look(map, 2, 1200)).isEqualTo("up\nbelieves that it leads in term 1");
-        assertThat(look(map, 2, 1500)).isEqualTo("up\n★ leads in term 1");
+        assertThat(look(map, 2, 1200)).isEqualTo("up\nstale leader in term 1");
+        assertThat(look(map, 2, 1500)).isEqualTo("up\n★ leader in term 1");
     }
 
     @Test
@@ -94,7 +94,7 @@ class ClusterMapTest {
 
         var map = map(List.of());
         assertThat(ClusterMap.at(time(0), map.charge())).isEqualTo("coordinator");
-        assertThat(ClusterMap.at(time(1000), map.charge())).startsWith("nobody");
+        assertThat(ClusterMap.at(time(1000), map.charge())).startsWith("none (");
         assertThat(look(map, 0, 1000)).isEqualTo("crashed");
     }
 
@@ -113,13 +113,13 @@ class ClusterMapTest {
                                         List.of(new Way(0, 1), new Way(1, 0))),
                                 new Parting(
                                         time(2000), List.of(one, others), List.of(new Way(1, 0)))));
-        assertThat(ClusterMap.at(time(999), map.cuts()).sentence()).isEqualTo("whole");
+        assertThat(ClusterMap.at(time(999), map.cuts()).sentence()).isEqualTo("connected");
         assertThat(ClusterMap.at(time(1000), map.cuts()).sentence())
-                .isEqualTo("cut, A ✕ B (A: n0; B: n1 n2)");
+                .isEqualTo("split, A ✕ B (A: n0; B: n1 n2)");
         assertThat(ClusterMap.at(time(1000), map.cuts()).sides())
                 .containsExactly("", "A", "B", "B");
         assertThat(ClusterMap.at(time(2000), map.cuts()).sentence())
-                .startsWith("cut, B does not reach A");
+                .startsWith("split, B cannot reach A");
     }
 
     @Test

@@ -122,13 +122,13 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(drawing.svg())
-                .contains("<title>P0 up, but serves nobody, 2.000s to 5.000s (3.000s)</title>")
-                .contains("<title>P1 up, but serves nobody, 8.000s to 9.000s (1.000s)</title>")
-                .doesNotContain("P2 up, but serves nobody, 8");
+                .contains("<title>P0 up but not serving, 2.000s to 5.000s (3.000s)</title>")
+                .contains("<title>P1 up but not serving, 8.000s to 9.000s (1.000s)</title>")
+                .doesNotContain("P2 up but not serving, 8");
         assertThat(drawing.csv())
                 .contains("operations,,,,truth,paused,2000000000,5000000000\n")
                 .containsPattern("P1,.*,truth,refusing,8000000000,9000000000\n");
-        assertThat(drawing.legend().toString()).contains("up, but serves nobody");
+        assertThat(drawing.legend().toString()).contains("up but not serving");
     }
 
     @Test
@@ -224,17 +224,17 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(drawing.svg())
-                .contains("f-down s-none", "P0 really crashed, 1.000s to 20.000s (19.000s)")
-                .contains("f-stopped s-none", "P1 really stopped,")
-                .contains("f-paused s-none", "P2 really paused,")
-                .contains("f-cut-off s-none", "P3 really cut off,");
+                .contains("f-down s-none", "P0 actually crashed, 1.000s to 20.000s (19.000s)")
+                .contains("f-stopped s-none", "P1 actually stopped,")
+                .contains("f-paused s-none", "P2 actually paused,")
+                .contains("f-cut-off s-none", "P3 actually cut off,");
         assertThat(legend(drawing))
-                .contains("really crashed", "really stopped", "really paused", "really cut off");
+                .contains("actually crashed", "actually stopped", "actually paused", "actually cut off");
     }
 
     @Test
     void theLegendHasOnlyWhatThereIs() {
-        assertThat(legend(draw())).containsExactly("taken to be healthy", "suspected", "failed");
+        assertThat(legend(draw())).containsExactly("considered healthy", "suspected", "declared failed");
     }
 
     @Test
@@ -247,12 +247,12 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(drawing.svg())
-                .contains("no quorum, the coordinator believed, 3.000s to 9.000s (6.000s)")
-                .contains("really no majority, 1.000s to 6.000s (5.000s)");
+                .contains("the coordinator considered the quorum lost, 3.000s to 9.000s (6.000s)")
+                .contains("majority actually lost, 1.000s to 6.000s (5.000s)");
         assertThat(drawing.csv())
                 .contains("quorum,,,,status,lost,3000000000,9000000000\n")
                 .contains("quorum,,,,truth,gone,1000000000,6000000000\n");
-        assertThat(legend(drawing)).contains("believed to have no quorum", "really no majority");
+        assertThat(legend(drawing)).contains("quorum considered lost", "majority actually lost");
     }
 
     @Test
@@ -264,9 +264,9 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(texts(drawing.svg())).contains("quorum", "quorum, A", "quorum, B");
-        assertThat(drawing.svg()).contains("no quorum, B believed, 3.000s to 7.000s (4.000s)");
+        assertThat(drawing.svg()).contains("B considered the quorum lost, 3.000s to 7.000s (4.000s)");
         assertThat(drawing.csv()).contains("quorum of B,,,,status,lost,3000000000,7000000000\n");
-        assertThat(legend(drawing)).contains("believed to have no quorum");
+        assertThat(legend(drawing)).contains("quorum considered lost");
     }
 
     @Test
@@ -286,8 +286,8 @@ class HealthMapTest {
 
         assertThat(texts(drawing.svg())).contains("coordinator");
         assertThat(drawing.svg())
-                .contains("the coordinator really paused, 1.000s to 2.500s (1.500s)");
-        assertThat(legend(drawing)).contains("really paused");
+                .contains("the coordinator actually paused, 1.000s to 2.500s (1.500s)");
+        assertThat(legend(drawing)).contains("actually paused");
     }
 
     @Test
@@ -300,7 +300,7 @@ class HealthMapTest {
         assertThat(drawing.svg())
                 .contains("<title>quorum-loss{permanent}, 2.000s to 20.000s (18.000s): so it is<")
                 .contains("f-found s-none", "f-guessed s-none");
-        assertThat(legend(drawing)).contains("found", "suspected to be so");
+        assertThat(legend(drawing)).contains("finding", "suspected finding");
     }
 
     @Test
@@ -328,7 +328,7 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(texts(drawing.svg())).contains("violated", "no-false-failure");
-        assertThat(legend(drawing)).contains("first violated");
+        assertThat(legend(drawing)).contains("first violation");
     }
 
     @Test
@@ -344,12 +344,12 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(texts(drawing.svg()))
-                .contains("leader", "believes it leads", "elections", "n0 in term 1", "▽", "▲");
+                .contains("leader", "stale leader", "elections", "n0 in term 1", "▽", "▲");
         assertThat(drawing.svg())
-                .contains("<title>n0 led in term 1, 0.000s to 5.000s (5.000s)</title>")
+                .contains("<title>n0 was leader in term 1, 0.000s to 5.000s (5.000s)</title>")
                 .contains("<title>no leader, 5.000s to 9.000s (4.000s)</title>")
-                .contains("<title>n2 led in term 3, 9.000s to 20.000s (11.000s)</title>")
-                .contains("<title>n0 believed to lead in term 1, 5.000s to 12.000s (7.000s)</");
+                .contains("<title>n2 was leader in term 3, 9.000s to 20.000s (11.000s)</title>")
+                .contains("<title>n0 was a stale leader in term 1, 5.000s to 12.000s (7.000s)</");
         assertThat(legend(drawing)).contains("no leader", "elected", "not elected");
         assertThat(drawing.csv())
                 .contains("leader,,,,truth,gone,5000000000,9000000000\n")
@@ -366,8 +366,8 @@ class HealthMapTest {
 
         assertThat(texts(drawing.svg())).contains("view", "view 2", "view 3");
         assertThat(drawing.svg())
-                .contains("<title>view 2: 4 members, without n0, 5.000s to 9.000s (4.000s)</title>")
-                .contains("<title>view 3: 5 members, with n0, 9.000s to 20.000s (11.000s)</title>");
+                .contains("<title>view 2: 4 members; left: n0, 5.000s to 9.000s (4.000s)</title>")
+                .contains("<title>view 3: 5 members; joined: n0, 9.000s to 20.000s (11.000s)</title>");
         assertThat(drawing.csv()).contains("members,,,,view,2 with 4,5000000000,9000000000\n");
     }
 

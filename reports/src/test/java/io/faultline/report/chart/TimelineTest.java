@@ -118,11 +118,11 @@ class TimelineTest {
 
         var rows = data().get("rows");
         assertThat(rows).hasSize(2);
-        assertThat(rows.get(0).get("name").stringValue()).isEqualTo("60 partitions");
-        assertThat(rows.get(0).get("story").stringValue()).isEqualTo("untroubled");
+        assertThat(rows.get(0).get("name").stringValue()).isEqualTo("60 shards");
+        assertThat(rows.get(0).get("story").stringValue()).isEqualTo("unaffected");
         assertThat(rows.get(0).get("who").stringValue()).isEqualTo("P0–P9 P100–P149");
         assertThat(rows.get(1).get("story").stringValue())
-                .isEqualTo("crashed, down to the end, taken to be failed, failed to the end");
+                .isEqualTo("crashed, still down at the end, declared failed, still failed at the end");
         assertThat(rows.get(1).get("members")).hasSize(2 * 90);
     }
 
@@ -133,7 +133,7 @@ class TimelineTest {
         var names =
                 StreamSupport.stream(data().get("rows").spliterator(), false)
                         .map(row -> row.get("name").stringValue());
-        assertThat(names).containsExactly("149 partitions", "P1");
+        assertThat(names).containsExactly("149 shards", "P1");
     }
 
     @Test

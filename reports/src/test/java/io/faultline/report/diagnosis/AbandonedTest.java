@@ -31,8 +31,7 @@ class AbandonedTest {
         assertThat(found)
                 .extracting(Finding::inShort)
                 .containsExactly(
-                        "P3 is down at the end, and nothing would notice (abandoned from 1.000s"
-                                + " on)");
+                        "P3 is down at the end of the run, and nothing would detect it (abandoned since 1.000s)");
         assertThat(Finding.grave(found, found.getFirst().to())).isEqualTo(found);
     }
 

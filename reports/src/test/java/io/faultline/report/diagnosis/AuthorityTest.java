@@ -252,14 +252,14 @@ class AuthorityTest {
     void invariantsAreThoseOfOneControllerAndSayOfWhich(String who) {
         var alone = judged(alone(who));
         var read = judged(Authority.named(who, BOTH));
-        var view = ", as " + who + " sees it";
+        var view = ", as seen by " + who;
 
         assertThat(read.stream().map(judgement -> judgement.remark().replace(view, "")))
                 .containsExactlyElementsOf(alone.stream().map(Judgement::remark).toList());
         assertThat(read.stream().filter(judgement -> judgement.witness().isPresent()))
                 .isNotEmpty()
                 .allMatch(judgement -> judgement.remark().endsWith(view));
-        assertThat(alone).noneMatch(judgement -> judgement.remark().contains("sees it"));
+        assertThat(alone).noneMatch(judgement -> judgement.remark().contains("as seen by"));
     }
 
     @Test
@@ -285,7 +285,7 @@ class AuthorityTest {
 
         assertThat(alone).isNotEmpty();
         assertThat(read).isEqualTo(alone.stream().map(finding -> finding.as(who)).toList());
-        assertThat(read).allMatch(it -> it.sentence().endsWith(", as " + who + " sees it"));
+        assertThat(read).allMatch(it -> it.sentence().endsWith(", as seen by " + who));
     }
 
     @ParameterizedTest
@@ -348,17 +348,17 @@ class AuthorityTest {
             throws IOException {
         var result = result(Authority.named(who, BOTH));
         assertThat(Figure.all().getFirst().draw(result).svg())
-                .contains("no quorum, " + who + " believed")
-                .doesNotContain("the coordinator believed");
+                .contains(who + " considered the quorum lost")
+                .doesNotContain("the coordinator considered");
         var page = Files.readString(new HtmlReport().write(result, folder));
         var text = new StringBuilder();
         new TextSummary(false).print(result, text);
 
-        assertThat(page.split("As " + who + " sees it\\.", -1)).hasSize(1 + Figure.all().size());
-        assertThat(text).contains("observed: 98, as " + who + " sees it\n");
+        assertThat(page.split("Shows the view of " + who + "\\.", -1)).hasSize(1 + Figure.all().size());
+        assertThat(text).contains("98 observations, as seen by " + who + "\n");
         text.setLength(0);
         new TextSummary(false).print(result(alone(who)), text);
-        assertThat(text).doesNotContain("sees it");
+        assertThat(text).doesNotContain("as seen by");
     }
 
     @Test

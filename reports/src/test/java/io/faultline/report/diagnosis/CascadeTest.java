@@ -89,8 +89,7 @@ class CascadeTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "2 failures on 2 partitions without a fault; for each fault 2.00 (R), depth"
-                                + " 2, breadth 1; the damage grew after the last fault was over");
+                        "2 failures on 2 shards that no fault targeted; 2.00 per fault (R), depth 2, breadth 1; the damage kept spreading after the last fault ended");
     }
 
     private static Story threeMistakes(double unserved) {
@@ -103,7 +102,7 @@ class CascadeTest {
         var found = found(threeMistakes(60));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
-                .contains("3 failures on 3", "3.00 (R), depth 1, breadth 3");
+                .contains("3 failures on 3", "3.00 per fault (R), depth 1, breadth 3");
     }
 
     /// Whoever is declared failed by mistake and goes on serving has come to no harm.
@@ -121,7 +120,7 @@ class CascadeTest {
                     .at(335 + 200 * rank, new PartitionUp(p(rank)))
                     .at(336 + 200 * rank, healed(p(rank), RECOVERED));
         }
-        assertThat(found(story).getFirst().sentence()).startsWith("2 failures on 2 partitions");
+        assertThat(found(story).getFirst().sentence()).startsWith("2 failures on 2 shards");
     }
 
     /// P1 fails by mistake; the pause for its recovery is one that the seven others do not bear.
@@ -131,8 +130,7 @@ class CascadeTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .startsWith(
-                        "1 failure and 7 outages longer than 50ms on 8 partitions"
-                                + " without a fault; for each fault 8.00 (R), depth 2, breadth 7");
+                        "1 failure and 7 outages longer than 50ms on 8 shards that no fault targeted; 8.00 per fault (R), depth 2, breadth 7");
         assertThat(found(pauses(crash(), 400, 1, 40).at(500, healed(p(1), RECOVERED)))).isEmpty();
     }
 

@@ -61,7 +61,7 @@ class MetastableTest {
         assertThat(found.getFirst().from()).isEqualTo(time(20_000));
         assertThat(found.getFirst().to()).isEqualTo(time(60_000));
         assertThat(found.getFirst().sentence())
-                .endsWith("12 operations were completed in a second" + " instead of 20");
+                .endsWith("throughput was 12 operations per second instead of 20");
     }
 
     @Test

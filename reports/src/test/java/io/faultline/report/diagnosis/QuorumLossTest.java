@@ -78,12 +78,11 @@ class QuorumLossTest {
                 crashes().at(400, new PartitionDown(p(3), DownCause.CUT_OFF), new QuorumGone(1, 3));
         assertThat(only(story).certificate().inShort(story.trace()))
                 .containsExactly(
-                        "3 of the partitions must be up and connected; from 0.400s on, the"
-                                + " maximum was 1",
-                        "up and in touch with the coordinator then: P4",
-                        "crashed then: P0–P2",
-                        "cut off then: P3",
-                        "crashed for good: P0–P2");
+                        "3 of the shards must be up and connected; at the worst point, from 0.400s, at most 1 were",
+                        "up and connected to the coordinator at that time: P4",
+                        "crashed at that time: P0–P2",
+                        "cut off at that time: P3",
+                        "crashed permanently: P0–P2");
     }
 
     @Test
@@ -106,7 +105,7 @@ class QuorumLossTest {
     void whatNobodyCouldEndIsPermanent() {
         var found = only(crashes());
         assertThat(found.subtype()).isEqualTo("permanent");
-        assertThat(found.sentence()).endsWith("only an operator could have restarted them");
+        assertThat(found.sentence()).endsWith("needed an operator to restart");
     }
 
     @Test
@@ -128,8 +127,7 @@ class QuorumLossTest {
         var mixed = crashes().at(350, new NodeWiped(n(0)), new NodeWiped(n(1)));
         assertThat(only(mixed).sentence())
                 .endsWith(
-                        "; 2 were wiped and never replaced; 1 crashed for good, and only an"
-                                + " operator could have restarted them");
+                        "; 2 were wiped and never replaced; 1 crashed permanently and needed an operator to restart");
         assertThat(only(mixed.begins(9_000, 2, 1)).subtype()).isEqualTo("prolonged");
     }
 

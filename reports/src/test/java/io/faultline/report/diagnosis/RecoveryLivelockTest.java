@@ -61,7 +61,7 @@ class RecoveryLivelockTest {
         assertThat(found.isCertain()).isTrue();
         assertThat(found.from()).isEqualTo(time(210));
         assertThat(found.to()).isEqualTo(time(Story.END));
-        assertThat(found.sentence()).startsWith("2 partitions stayed failed for 9.790s");
+        assertThat(found.sentence()).startsWith("2 shards stayed failed for 9.790s");
     }
 
     @Test
@@ -194,12 +194,12 @@ class RecoveryLivelockTest {
         assertThat(found.isCertain()).isTrue();
         assertThat(found.to()).isEqualTo(time(Story.END));
         assertThat(found.certificate().details())
-                .containsExactly("1 × failed", "1 × failed, detecting, attempt 1", "all well");
-        assertThat(found.sentence()).contains("3 states happened 11 times");
+                .containsExactly("1 × failed", "1 × failed, detecting, attempt 1", "all healthy");
+        assertThat(found.sentence()).contains("3 states repeated 11 times");
         assertThat(found.certificate().inShort(ring(11).trace()))
                 .containsExactly(
-                        "the same 3 states over and over: 11 passes until the end of the run",
-                        "a pass takes 900ms");
+                        "a cycle of 3 states repeats: 11 iterations until the end of the run",
+                        "one iteration takes 900ms");
     }
 
     @Test
@@ -234,8 +234,8 @@ class RecoveryLivelockTest {
                 .first()
                 .asString()
                 .contains(
-                        " activities (attempts, phases and restarts), ",
-                        " failures in the meantime");
+                        " recovery steps (attempts, phases and restarts), ",
+                        " failures in the same period");
     }
 
     @Test
@@ -292,7 +292,7 @@ class RecoveryLivelockTest {
     void aForgedCycleIsRefused() {
         var story = ring(11);
         var lasso = (LassoSearch.Lasso) only(story).certificate();
-        var others = List.of("all well", "1 × failed", "1 × failed, detecting, attempt 1");
+        var others = List.of("all healthy", "1 × failed", "1 × failed, detecting, attempt 1");
         assertThat(
                         List.of(
                                 new LassoSearch.Lasso(

@@ -94,9 +94,7 @@ class RetryStormTest {
         assertThat(found.getFirst().from()).isEqualTo(time(1000 * HEALED));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "for 75.000s 0 requests were answered in time in a second instead of 28;"
-                                + " clients asked 56 times a second, and 30 answers a second came"
-                                + " too late");
+                        "for 75.000s, clients got 0 timely responses per second instead of 28; they sent 56 requests per second, and 30 responses per second arrived too late");
     }
 
     @Test
@@ -106,7 +104,7 @@ class RetryStormTest {
                 .matches(Finding::isCertain)
                 .extracting(Finding::sentence)
                 .asString()
-                .contains("clients asked 56 times a second");
+                .contains("they sent 56 requests per second");
     }
 
     /// All is well, but circuit breakers let nothing through until a time.
@@ -141,7 +139,7 @@ class RetryStormTest {
                 .satisfies(finding -> {
                     assertThat(finding.isCertain()).isTrue();
                     assertThat(finding.sentence())
-                            .endsWith("; circuit breakers rejected 28 requests a second");
+                            .endsWith("; circuit breakers rejected 28 requests per second");
                 });
         assertThat(found(brokenUntil(SECONDS - 20))).isEmpty();
     }

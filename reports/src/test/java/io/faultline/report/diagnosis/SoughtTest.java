@@ -36,7 +36,7 @@ class SoughtTest {
         assertThat(List.of("recovery-livelock", "starvation", "slow", "flapping", "quorum-loss"))
                 .allSatisfy(label ->
                         assertThat(never(label, Story.of(3)).finding())
-                                .isEqualTo("it was not found"));
+                                .isEqualTo("not found"));
     }
 
     @Test
@@ -46,8 +46,7 @@ class SoughtTest {
                 .allSatisfy(label ->
                         assertThat(never(label, story).finding())
                                 .isEqualTo(
-                                        "it was not found; looked for from 0.900s on, when the last"
-                                                + " fault was over"));
+                                        "not found; checked from the end of the last fault at 0.900s"));
     }
 
     @Test
@@ -60,8 +59,7 @@ class SoughtTest {
                         .at(3000, new QuorumBack(2, 2));
         assertThat(never("recovery-livelock", story).finding())
                 .isEqualTo(
-                        "it was not found; looked for from 0.900s to 2.000s, 3.000s to 10.000s,"
-                                + " when no fault was left and a majority was up");
+                        "not found; checked from 0.900s to 2.000s, 3.000s to 10.000s, when no fault was active and a majority was up");
     }
 
     @Test
@@ -72,8 +70,7 @@ class SoughtTest {
                         .at(900, new PartitionUp(p(1)), new FaultHealed(0, "message-loss"));
         assertThat(never("flapping", story).finding())
                 .isEqualTo(
-                        "it was not found; looked for until 0.900s, when the last fault was over,"
-                                + " only in partitions that were up");
+                        "not found; checked all shards after the last fault ended at 0.900s, and only live shards before");
     }
 
     @Test
@@ -90,7 +87,7 @@ class SoughtTest {
                     assertThat(judgement.answer()).isEqualTo(Answer.INCONCLUSIVE);
                     assertThat(judgement.isVacuous()).isTrue();
                     assertThat(judgement.finding())
-                            .startsWith("it could not be looked for, since ");
+                            .startsWith("not checked because ");
                 });
     }
 }

@@ -77,7 +77,7 @@ class SplitBrainTest {
         assertThat(findings(trace)).hasSize(1);
         var stale = findings(trace).getFirst();
         assertThat(stale.label()).isEqualTo("stale-leader{leader}");
-        assertThat(stale.sentence()).contains("B believed in its quorum for 300ms after A");
+        assertThat(stale.sentence()).contains("B still saw a quorum for 300ms after A");
     }
 
     @Test
@@ -125,8 +125,8 @@ class SplitBrainTest {
         assertThat(findings(trace))
                 .extracting(Finding::sentence)
                 .containsExactly(
-                        "B believed in its quorum for 50ms after A had acted as one",
-                        "A believed in its quorum for 100ms after B had acted as one");
+                        "B still saw a quorum for 50ms after A had acted as the quorum",
+                        "A still saw a quorum for 100ms after B had acted as the quorum");
     }
 
     @Test
@@ -260,8 +260,7 @@ class SplitBrainTest {
         assertThat(split.label()).isEqualTo("split-brain{owners}");
         assertThat(split.sentence())
                 .isEqualTo(
-                        "P3 and P1 both served clients with what had been given from one to the"
-                                + " other");
+                        "P3 and P1 both served clients with entities that had been reassigned from one to the other");
         assertThat(split.from()).isEqualTo(time(400));
         assertThat(split.to()).isEqualTo(time(900));
         assertThat(labels(dispossessed().at(300, served(1)).at(400, served(3))))

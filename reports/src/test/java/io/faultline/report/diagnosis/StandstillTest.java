@@ -41,8 +41,7 @@ class StandstillTest {
         assertThat(found.getFirst().to()).isEqualTo(time(4_000));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "4 healthy partitions were out of service for 3.000s, since operations were"
-                                + " paused for the recovery of others");
+                        "4 healthy shards were out of service for 3.000s because operations were paused to recover other shards");
     }
 
     /// The stories' `slo` is 50 ms.

@@ -41,7 +41,7 @@ class StarvationTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().isCertain()).isTrue();
         assertThat(found.getFirst().sentence())
-                .isEqualTo("P0 waited for 9.890s while 6 recoveries of others succeeded");
+                .isEqualTo("P0 waited for 9.890s while 6 recoveries of other shards succeeded");
     }
 
     @Test

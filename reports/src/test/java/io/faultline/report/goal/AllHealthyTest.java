@@ -43,7 +43,7 @@ class AllHealthyTest {
         var story = three().at(1_000, CRASHED).at(5_000, new PartitionUp(P1));
         assertThat(judge(story))
                 .returns(Answer.HELD, Judgement::answer)
-                .returns("since 5.000s, due by 5.000s", Judgement::finding);
+                .returns("reached at 5.000s, due by 5.000s", Judgement::finding);
     }
 
     private static Judgement judge(TraceBuilder trace) {
@@ -67,7 +67,7 @@ class AllHealthyTest {
 
         assertThat(judge(trace))
                 .returns(Answer.HELD, Judgement::answer)
-                .returns("since 4.000s, due by 5.000s", Judgement::finding);
+                .returns("reached at 4.000s, due by 5.000s", Judgement::finding);
     }
 
     @Test
@@ -76,7 +76,7 @@ class AllHealthyTest {
 
         assertThat(judge(trace))
                 .returns(Answer.VIOLATED, Judgement::answer)
-                .returns("only since 6.000s, due by 5.000s", Judgement::finding);
+                .returns("reached late, at 6.000s, due by 5.000s", Judgement::finding);
     }
 
     @Test
@@ -87,7 +87,7 @@ class AllHealthyTest {
         assertThat(judge(trace))
                 .returns(Answer.VIOLATED, Judgement::answer)
                 .returns(
-                        "since 4.000s, but no longer from 7.000s, due by 5.000s", j -> j.finding());
+                        "reached at 4.000s but lost at 7.000s, due by 5.000s", j -> j.finding());
     }
 
     @Test
@@ -97,8 +97,7 @@ class AllHealthyTest {
         assertThat(judge(trace))
                 .returns(Answer.HELD, Judgement::answer)
                 .returns(
-                        "since 0.000s, due by 5.000s; judged on 2 of 3 partitions; P1 is kept out"
-                                + " by fault 0",
+                        "reached at 0.000s, due by 5.000s; checked on 2 of 3 shards; P1 is kept down by fault 0",
                         Judgement::finding);
     }
 
@@ -128,7 +127,7 @@ class AllHealthyTest {
 
         assertThat(HealedCore.of(trace, true).isWhole()).isTrue();
         assertThat(HealedCore.of(trace, false))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 0");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
     @Test
@@ -139,7 +138,7 @@ class AllHealthyTest {
                         .build();
 
         assertThat(HealedCore.of(trace, true))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 1");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 1");
     }
 
     @Test
@@ -148,7 +147,7 @@ class AllHealthyTest {
                 three().at(1_000, fault(0, "crash"), CRASHED)
                         .at(2_000, fault(1, "wipe"), new NodeWiped(N1));
         assertThat(HealedCore.of(run(wiped).build(), true))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 1");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 1");
         var replaced = run(wiped.at(10_000, new NodeReplaced(N1))).build();
         assertThat(HealedCore.of(replaced, true).isWhole()).isTrue();
     }
@@ -162,7 +161,7 @@ class AllHealthyTest {
                         .build();
 
         assertThat(HealedCore.of(trace, true))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 1");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 1");
     }
 
     @Test
@@ -171,7 +170,7 @@ class AllHealthyTest {
         var trace = run(three().at(1_000, fault(0, "pause"), paused)).build();
 
         assertThat(HealedCore.of(trace, true))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 0");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
     @Test
@@ -182,7 +181,7 @@ class AllHealthyTest {
 
         assertThat(HealedCore.of(once, true).isWhole()).isTrue();
         assertThat(HealedCore.of(twice, true))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 0");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
     @Test
@@ -193,7 +192,7 @@ class AllHealthyTest {
                 three().at(500, fault(0, "failing-recovery"))
                         .at(1_000, TraceBuilder.failed(P1, StatusReason.CONFIRMED));
         assertThat(HealedCore.of(run(failed).build(), true))
-                .hasToString("2 of 3 partitions; P1 is kept out by fault 0");
+                .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
     @Test

@@ -34,12 +34,12 @@ class BucketsServedTest {
 
     @Test
     void aBucketThatIsTakenOverIsServed() {
-        held(GOAL, bucket().at(1_000, N0_CRASHES).at(3_000, taken(1, 2)), "since 3.000s");
+        held(GOAL, bucket().at(1_000, N0_CRASHES).at(3_000, taken(1, 2)), "reached at 3.000s");
     }
 
     @Test
     void aBucketWhoseOwnerIsGoneIsNot() {
-        violated(GOAL, bucket().at(1_000, N0_CRASHES), "not at all");
+        violated(GOAL, bucket().at(1_000, N0_CRASHES), "not reached");
     }
 
     /// It serves those that it can reach, but by a decision that is out of date.
@@ -50,11 +50,11 @@ class BucketsServedTest {
                         .at(2_000, taken(1, 2))
                         .at(3_000, new PartitionUp(P0))
                         .at(4_000, new NodeCrashed(new NodeId("n1")));
-        violated(GOAL, story, "not at all");
+        violated(GOAL, story, "not reached");
     }
 
     @Test
     void whoStartsAgainServesAgainWhenItIsTold() {
-        held(GOAL, bucket().at(1_000, N0_CRASHES).at(2_500, taken(0, 1)), "since 2.500s");
+        held(GOAL, bucket().at(1_000, N0_CRASHES).at(2_500, taken(0, 1)), "reached at 2.500s");
     }
 }

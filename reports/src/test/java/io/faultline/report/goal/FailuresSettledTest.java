@@ -26,39 +26,39 @@ class FailuresSettledTest {
 
     @Test
     void whoIsHealthyAgainIsSettled() {
-        held(GOAL, failing().at(4_000, healed(P1, StatusReason.RECOVERED)), "since 4.000s");
+        held(GOAL, failing().at(4_000, healed(P1, StatusReason.RECOVERED)), "reached at 4.000s");
     }
 
     @Test
     void whoIsLeftToAnOperatorIsSettled() {
-        held(GOAL, failing().at(3_000, LEFT), "since 3.000s");
+        held(GOAL, failing().at(3_000, LEFT), "reached at 3.000s");
     }
 
     @Test
     void whoIsLeftAtTheInstantAtWhichItFailsWasNeverOpen() {
         var story = failing().at(1_000, LEFT);
-        held(GOAL, story, "since 0.000s");
+        held(GOAL, story, "reached at 0.000s");
     }
 
     @Test
     void whoIsSettledLateIsViolated() {
-        violated(GOAL, failing().at(6_000, LEFT), "only since 6.000s");
+        violated(GOAL, failing().at(6_000, LEFT), "reached late, at 6.000s");
     }
 
     @Test
     void whoIsNeverSettledIsViolated() {
-        violated(GOAL, failing(), "not at all");
+        violated(GOAL, failing(), "not reached");
     }
 
     @Test
     void whatAnOperatorHasBegunAgainIsOpenAgain() {
         var story = failing().at(3_000, LEFT).at(7_000, new LockReserved(P1));
-        violated(GOAL, story, "since 3.000s, but no longer from 7.000s");
+        violated(GOAL, story, "reached at 3.000s but lost at 7.000s");
     }
 
     @Test
     void aNewFailureIsOpen() {
         var story = failing().at(3_000, LEFT).at(8_000, failed(P2, StatusReason.CONFIRMED));
-        violated(GOAL, story, "since 3.000s, but no longer from 8.000s");
+        violated(GOAL, story, "reached at 3.000s but lost at 8.000s");
     }
 }

@@ -43,7 +43,7 @@ class GoalTest {
         assertThat(new RoundsComplete().judge(trace, aftermath, time(5_000), "why"))
                 .returns(Answer.INCONCLUSIVE, Judgement::answer)
                 .returns(
-                        "not at the end of the run, 3.000s, due by 5.000s (why)",
+                        "not reached when the run ended at 3.000s, due by 5.000s (why)",
                         Judgement::finding);
         assertThat(new RoundsComplete().judge(trace, aftermath, time(3_000), "").answer())
                 .isEqualTo(Answer.VIOLATED);

@@ -46,13 +46,13 @@ class OwnGoalTest {
 
     @Test
     void whatYouCallReachedIsJudgedLikeAnyOther() {
-        held(new Joined(2), joined(1_000, 4_000), "since 4.000s");
-        violated(new Joined(2), joined(1_000, 6_000), "only since 6.000s");
-        violated(new Joined(2), joined(1_000), "not at all");
+        held(new Joined(2), joined(1_000, 4_000), "reached at 4.000s");
+        violated(new Joined(2), joined(1_000, 6_000), "reached late, at 6.000s");
+        violated(new Joined(2), joined(1_000), "not reached");
         violated(
                 new Joined(2),
                 joined(1_000, 2_000, 7_000),
-                "since 2.000s, but no longer from 7.000s");
+                "reached at 2.000s but lost at 7.000s");
     }
 
     @Test

@@ -37,7 +37,7 @@ class ProgramsUpTest {
     private static void violated(TraceBuilder story, String finding) {
         assertThat(judge(GOAL, story))
                 .returns(Answer.VIOLATED, it -> it.answer())
-                .returns("not at all, due by 5.000s: " + finding, it -> it.finding());
+                .returns("not reached, due by 5.000s: " + finding, it -> it.finding());
     }
 
     @Test
@@ -47,19 +47,18 @@ class ProgramsUpTest {
                 crash().by("zk2", 2_000, new PortOpened(2888))
                         .by("zk1", 3_000, new ProgramStarted(2))
                         .by("zk1", 4_000, new PortOpened(2181)),
-                "since 4.000s");
+                "reached at 4.000s");
     }
 
     @Test
     void whatDoesNotComeBackIsNamed() {
         violated(
                 crash().by("zk2", 2_000, new PortOpened(2888)),
-                "zk1 does not run, port 2181 has 1 listener, and had 2");
+                "zk1 is not running, port 2181 has 1 listener instead of 2");
         violated(
                 crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
                         .by("zk1", 3_000, new PortClosed(2181), new ProgramExited(10)),
-                "zk1 has ended with exit code 10, port 2181 has 1 listener, and had 2, port 2888"
-                        + " has 0 listeners, and had 1");
+                "zk1 exited with code 10, port 2181 has 1 listener instead of 2, port 2888 has 0 listeners instead of 1");
     }
 
     @Test
@@ -69,6 +68,6 @@ class ProgramsUpTest {
                 crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
                         .by("zk1", 3_000, new PortOpened(2888))
                         .by("client", 4_000, new ProgramExited(0)),
-                "since 3.000s");
+                "reached at 3.000s");
     }
 }

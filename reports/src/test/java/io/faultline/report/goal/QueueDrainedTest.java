@@ -40,42 +40,42 @@ class QueueDrainedTest {
     @Test
     void whoIsDrainedIsWaitedForUntilItsRecoveryHasAPermit() {
         var story = queued().at(3_000, new Drained(1), new LockReserved(P1));
-        held(GOAL, story.at(4_000, new LockGranted(P1, span(1_000))), "since 4.000s");
+        held(GOAL, story.at(4_000, new LockGranted(P1, span(1_000))), "reached at 4.000s");
     }
 
     @Test
     void whoeverWaitsWithoutHavingBeenPutOffIsWaitedForToo() {
         var story = three().at(1_000, new LockReserved(P1), new LockReserved(P2));
         story.at(1_500, new LockTimedOut(P1));
-        held(GOAL, story.at(2_500, new LockCollided(P2, 2)), "since 2.500s");
+        held(GOAL, story.at(2_500, new LockCollided(P2, 2)), "reached at 2.500s");
     }
 
     @Test
     void whoIsPutOffAndBecomesHealthyWithoutARecoveryWaitsNoMore() {
-        held(GOAL, queued().at(3_000, healed(P1, StatusReason.HEARD)), "since 3.000s");
+        held(GOAL, queued().at(3_000, healed(P1, StatusReason.HEARD)), "reached at 3.000s");
     }
 
     @Test
     void aPermitThatIsGivenAtOnceIsNoWait() {
         var story = three().at(7_000, new LockReserved(P1), new LockGranted(P1, span(0)));
-        held(GOAL, story, "since 0.000s");
+        held(GOAL, story, "reached at 0.000s");
     }
 
     @Test
     void whatIsDrainedLateIsViolated() {
-        violated(GOAL, queued().at(6_000, new Drained(1)), "only since 6.000s");
+        violated(GOAL, queued().at(6_000, new Drained(1)), "reached late, at 6.000s");
     }
 
     @Test
     void whatIsNeverDrainedIsViolated() {
         var story = queued().at(3_000, new Drained(1), new Queued(P1, 1));
-        violated(GOAL, story, "not at all");
+        violated(GOAL, story, "not reached");
     }
 
     @Test
     void whatIsQueuedAgainIsLost() {
         var story = queued().at(4_000, new Drained(1)).at(7_000, new Queued(P2, 1));
-        violated(GOAL, story, "since 4.000s, but no longer from 7.000s");
+        violated(GOAL, story, "reached at 4.000s but lost at 7.000s");
     }
 
     @Test
@@ -85,7 +85,6 @@ class QueueDrainedTest {
                         .at(1_000, failed(P1, StatusReason.CONFIRMED), new Queued(P1, 1));
         assertThat(judge(GOAL, story).finding())
                 .isEqualTo(
-                        "since 0.000s, due by 5.000s; judged on 2 of 3 partitions; P1 is kept out"
-                                + " by fault 0");
+                        "reached at 0.000s, due by 5.000s; checked on 2 of 3 shards; P1 is kept down by fault 0");
     }
 }

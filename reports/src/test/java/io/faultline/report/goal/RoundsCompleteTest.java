@@ -50,52 +50,52 @@ class RoundsCompleteTest {
 
     @Test
     void aRoundThatOpensAfterTheFaultsAndIsCompleteReachesIt() {
-        held(GOAL, completed().at(8_500, open(2)), "since 4.000s");
+        held(GOAL, completed().at(8_500, open(2)), "reached at 4.000s");
     }
 
     @Test
     void aRoundThatOpenedBeforeDoesNotCount() {
-        violated(GOAL, three().at(1_500, open(1)).at(3_000, complete(1)), "not at all");
+        violated(GOAL, three().at(1_500, open(1)).at(3_000, complete(1)), "not reached");
     }
 
     @Test
     void aRoundThatIsCompleteLateIsTooLate() {
-        violated(GOAL, three().at(3_000, open(1)).at(6_000, complete(1)), "only since 6.000s");
+        violated(GOAL, three().at(3_000, open(1)).at(6_000, complete(1)), "reached late, at 6.000s");
     }
 
     @Test
     void aRoundThatIsNeverCompleteIsViolated() {
-        violated(GOAL, three().at(3_000, open(1)), "not at all");
+        violated(GOAL, three().at(3_000, open(1)), "not reached");
     }
 
     @Test
     void whereNoRoundEverOpensNobodyCanTellAndWhereTheyCeaseToItIsViolated() {
         assertThat(judge(GOAL, three()))
                 .returns(Answer.INCONCLUSIVE, Judgement::answer)
-                .returns("no round ever opened, due by 5.000s", Judgement::finding);
-        violated(GOAL, three().at(500, open(1)).at(1_000, complete(1)), "not at all");
+                .returns("no barrier round ever opened, due by 5.000s", Judgement::finding);
+        violated(GOAL, three().at(500, open(1)).at(1_000, complete(1)), "not reached");
     }
 
     @Test
     void aLaterRoundThatBreaksLosesIt() {
         var story = completed().at(6_000, open(2)).at(7_000, new RoundBroken(2, List.of(P1)));
-        violated(GOAL, story, "since 4.000s, but no longer from 7.000s");
+        violated(GOAL, story, "reached at 4.000s but lost at 7.000s");
     }
 
     @Test
     void aRoundThatGoesOnWithoutSomebodyIsNotComplete() {
         var story = completed().at(6_000, open(2)).at(7_000, new RoundWentOn(2, List.of(P1)));
-        violated(GOAL, story, "since 4.000s, but no longer from 7.000s");
+        violated(GOAL, story, "reached at 4.000s but lost at 7.000s");
     }
 
     @Test
     void aRoundThatDoesNotExpectWhoeverIsTakenToBeFailedIsNotComplete() {
         var story = three().at(1_000, failed(P1, StatusReason.BARRIER_TIMEOUT));
         story.at(3_000, open(1)).at(3_500, complete(1));
-        violated(GOAL, story, "not at all");
+        violated(GOAL, story, "not reached");
         story = three().at(1_000, failed(P1, StatusReason.BARRIER_TIMEOUT));
         story.at(3_000, healed(P1, StatusReason.RECOVERED), open(1)).at(3_500, complete(1));
-        held(GOAL, story, "since 3.500s");
+        held(GOAL, story, "reached at 3.500s");
     }
 
     @Test
@@ -104,7 +104,7 @@ class RoundsCompleteTest {
                 three().at(3_000, open(1))
                         .at(3_500, failed(P1, StatusReason.CONFIRMED))
                         .at(4_000, complete(1));
-        violated(GOAL, story, "not at all");
+        violated(GOAL, story, "not reached");
     }
 
     @Test
@@ -115,6 +115,6 @@ class RoundsCompleteTest {
                         .at(3_000, open(1))
                         .at(4_000, new RoundWentOn(1, List.of(P1)));
         assertThat(judge(GOAL, story).finding())
-                .startsWith("since 4.000s, due by 5.000s; judged on 2 of 3 partitions");
+                .startsWith("reached at 4.000s, due by 5.000s; checked on 2 of 3 shards");
     }
 }

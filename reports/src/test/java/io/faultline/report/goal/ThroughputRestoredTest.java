@@ -50,7 +50,7 @@ class ThroughputRestoredTest {
     @Test
     void itIsRestoredWithTheFirstSecondThatIsNotLow() {
         assertThat(judge(second -> second < 10 || second >= 22 ? 20 : 5))
-                .returns("since 22.000s, due by 25.000s", Judgement::finding)
+                .returns("reached at 22.000s, due by 25.000s", Judgement::finding)
                 .returns(Answer.HELD, Judgement::answer);
     }
 
@@ -63,14 +63,14 @@ class ThroughputRestoredTest {
     @Test
     void whatIsRestoredLateIsViolated() {
         assertThat(judge(second -> second < 10 || second >= 27 ? 20 : 5))
-                .returns("only since 27.000s, due by 25.000s", Judgement::finding)
+                .returns("reached late, at 27.000s, due by 25.000s", Judgement::finding)
                 .returns(Answer.VIOLATED, Judgement::answer);
     }
 
     @Test
     void whatIsNeverRestoredIsViolated() {
         assertThat(judge(second -> second < 10 ? 20 : 5))
-                .returns("not at all, due by 25.000s", Judgement::finding)
+                .returns("not reached, due by 25.000s", Judgement::finding)
                 .returns(Answer.VIOLATED, Judgement::answer);
     }
 
@@ -78,7 +78,7 @@ class ThroughputRestoredTest {
     void twoLowSecondsInARowLoseItAndOneAloneDoesNot() {
         assertThat(judge(second -> second < 10 || second >= 22 && second < 28 ? 20 : 5))
                 .returns(
-                        "since 22.000s, but no longer from 28.000s, due by 25.000s",
+                        "reached at 22.000s but lost at 28.000s, due by 25.000s",
                         Judgement::finding)
                 .returns(Answer.VIOLATED, Judgement::answer);
         assertThat(judge(second -> second < 10 || second >= 22 && second != 28 ? 20 : 5).answer())
@@ -89,7 +89,7 @@ class ThroughputRestoredTest {
     void withoutATimeToCompareWithNobodyCanTell() {
         for (var judged : List.of(judge(3, _ -> 20), judge(_ -> 0))) {
             assertThat(judged.answer()).isEqualTo(Answer.INCONCLUSIVE);
-            assertThat(judged.finding()).startsWith("nothing to compare with");
+            assertThat(judged.finding()).startsWith("no baseline");
         }
     }
 }

@@ -60,40 +60,40 @@ class ViewsAgreeTest {
 
     @Test
     void whoeverComesToBelieveTheSameAgrees() {
-        held(GOAL, disagreeing().by("West", 4_000, suspects(P2)), "since 4.000s");
+        held(GOAL, disagreeing().by("West", 4_000, suspects(P2)), "reached at 4.000s");
     }
 
     @Test
     void whoeverChangesHisMindBackAgreesToo() {
-        held(GOAL, disagreeing().by("East", 3_000, trusts(P2)), "since 3.000s");
+        held(GOAL, disagreeing().by("East", 3_000, trusts(P2)), "reached at 3.000s");
     }
 
     @Test
     void whatDiffersWithinOneInstantDoesNotCount() {
         var story = two().by("East", 1_000, suspects(P2)).by("West", 1_000, suspects(P2));
-        held(GOAL, story, "since 0.000s");
+        held(GOAL, story, "reached at 0.000s");
     }
 
     @Test
     void whoeverAgreesLateIsTooLate() {
-        violated(GOAL, disagreeing().by("West", 6_000, suspects(P2)), "only since 6.000s");
+        violated(GOAL, disagreeing().by("West", 6_000, suspects(P2)), "reached late, at 6.000s");
     }
 
     @Test
     void whoeverNeverAgreesIsViolated() {
-        violated(GOAL, disagreeing(), "not at all");
+        violated(GOAL, disagreeing(), "not reached");
     }
 
     @Test
     void agreementCanBeLost() {
         var story = disagreeing().by("West", 4_000, suspects(P2)).by("East", 7_000, trusts(P2));
-        violated(GOAL, story, "since 4.000s, but no longer from 7.000s");
+        violated(GOAL, story, "reached at 4.000s but lost at 7.000s");
     }
 
     @Test
     void whoIsDownIsNotAsked() {
         var story = disagreeing().at(3_000, new NodeCrashed(new NodeId("n1")));
-        held(GOAL, story, "since 3.000s");
+        held(GOAL, story, "reached at 3.000s");
     }
 
     @Test
@@ -104,6 +104,6 @@ class ViewsAgreeTest {
                         .by("East", 1_000, suspects(P1))
                         .by("West", 1_000, suspects(P2));
         assertThat(judge(GOAL, story).finding())
-                .startsWith("since 0.000s, due by 5.000s; judged on 2 of 3 partitions");
+                .startsWith("reached at 0.000s, due by 5.000s; checked on 2 of 3 shards");
     }
 }

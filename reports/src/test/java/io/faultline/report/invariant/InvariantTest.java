@@ -190,7 +190,7 @@ class InvariantTest {
         return Stream.of(
                 buckets(
                         ONE_OWNER_AN_EPOCH,
-                        "P2 serves bucket 0 in epoch 2, which was that of P1",
+                        "P2 serves bucket 0 in epoch 2, which belongs to P1",
                         new BucketReleased(0, P0, 1),
                         new BucketTaken(0, P1, 2, Duration.ZERO),
                         new BucketReleased(0, P1, 2),
@@ -199,36 +199,36 @@ class InvariantTest {
                 // P0 is down for 20 ms, and P1 has what was written 50 ms ago.
                 buckets(
                         NO_WRITE_LOST,
-                        "P1 takes bucket 0 over without what was written in the last 30ms",
+                        "P1 takes over bucket 0 without the writes of the last 30ms",
                         new NodeCrashed(new NodeId("n0")),
                         new QuorumLost(1, 3),
                         new BucketTaken(0, P1, 2, span(50))),
                 buckets(
                         NO_STALE_SERVING,
-                        "P1 takes bucket 0 over, but P0 goes on serving it",
+                        "P1 takes over bucket 0, but P0 keeps serving it",
                         new BucketTaken(0, P1, 2, Duration.ZERO)),
                 buckets(
                         NO_STALE_READ,
-                        "a read of key 7 returns version 1, but a newer one had been confirmed",
+                        "a read of key 7 returns version 1, but a newer version had been acknowledged",
                         new KeyRead(7, 2, 0, Duration.ZERO, span(5)),
                         new KeyRead(7, 1, 1, span(30), span(5))),
                 // The owner has taken it back.
                 buckets(
                         NO_STALE_SERVING,
-                        "P0 serves bucket 0 again, but another has taken it over",
+                        "P0 serves bucket 0 again after another shard has taken it over",
                         new BucketReleased(0, P0, 1),
                         new BucketTaken(0, P1, 2, Duration.ZERO),
                         new BucketTaken(0, P0, 1, Duration.ZERO)),
                 broken(
                         ONE_OUTCOME_A_MIGRATION,
-                        "a migration of bucket 0 was committed for P0 and aborted for P1",
+                        "a migration of bucket 0 was committed on P0 but aborted on P1",
                         new MigrationAborted(0, P0, P1, 1, AbortCause.TIMEOUT),
                         new MigrationSettled(0, P1, P0, 1, MigrationOutcome.ABORTED, span(10)),
                         new MigrationCommitted(0, P0, P1, 2),
                         new MigrationSettled(0, P1, P0, 2, MigrationOutcome.ABORTED, span(10))),
                 broken(
                         ONE_MAJORITY_RULES,
-                        "n1 goes on without n0, which goes on without n1",
+                        "n1 excludes n0, which also excludes n1",
                         new PeersExcluded(N0, List.of(N1), Remedy.MAJORITY_RULE, 1, 1),
                         new PeersReadmitted(N0, List.of(N1)),
                         new PeersExcluded(N1, List.of(N0), Remedy.EXCLUSION, 1, 1),
@@ -236,23 +236,22 @@ class InvariantTest {
                         new PeersExcluded(N1, List.of(N0), Remedy.MAJORITY_RULE, 1, 1)),
                 broken(
                         NO_OPERATION_DISCARDED,
-                        "n1 takes back 3 operations of n0",
+                        "n1 discards 3 operations added by n0",
                         new OperationsDiscarded(N1, N0, 2, 11, 13)),
                 new Broken(
                         TIME_MONOTONE,
-                        "time went back from 2.000s to 1.000s",
+                        "time went backwards from 2.000s to 1.000s",
                         new TraceBuilder().at(2000, new Paused()).at(1000, new Paused()).build()),
                 broken(
                         ONE_LEADER_A_TERM,
-                        "n1 was elected in term 2, in which n0 had been",
+                        "n1 was elected in term 2, in which n0 had already been elected",
                         new LeaderElected(N0, 2),
                         new LeaderElected(N1, 3),
                         new LeaderElected(N0, 2),
                         new LeaderElected(N1, 2)),
                 broken(
                         NO_COMMIT_FORGOTTEN,
-                        "2 of 3 members have forgotten what they had said to be stored, up to 7"
-                                + " answers each",
+                        "2 of 3 members lost data that they had acknowledged as stored, up to 7 acknowledgements each",
                         new PartitionPlaced(new PartitionId(0), N0, "", 1),
                         new PartitionPlaced(new PartitionId(1), N1, "", 1),
                         new PartitionPlaced(new PartitionId(2), N2, "", 1),
@@ -264,22 +263,21 @@ class InvariantTest {
                         new AnswersForgotten(N2, "n2.election.journal", 2)),
                 broken(
                         ONE_VIEW_A_NUMBER,
-                        "n1 goes by another view 3 than the first member that had one",
+                        "n1 installed a view 3 that differs from the first view with that number",
                         new ViewInstalled(N0, 2, 4, List.of(N2), List.of()),
                         new ViewInstalled(N1, 2, 4, List.of(N2), List.of()),
                         new ViewInstalled(N0, 3, 4, List.of(N2), List.of(N1)),
                         new ViewInstalled(N1, 3, 4, List.of(), List.of())),
                 broken(
                         LINEARIZABLE,
-                        "'read x → nothing' (run, call 2) cannot be ordered with 'write x a' (run,"
-                                + " call 1)",
+                        "'read x → nothing' (run, call 2) cannot be linearized with 'write x a' (run, call 1)",
                         new Called(1, "x", Operation.WRITE, "a"),
                         new Returned(1, ""),
                         new Called(2, "x", Operation.READ),
                         new Returned(2, "")),
                 broken(
                         NO_ACKNOWLEDGED_WRITE_LOST,
-                        "n2 lacks 2 writes, acknowledged from 0.020s to 0.060s",
+                        "n2 is missing 2 writes, acknowledged from 0.020s to 0.060s",
                         new Called(1, "log", Operation.ADD, "a"),
                         new Returned(1, ""),
                         new Called(2, "log", Operation.ADD, "b"),
@@ -298,7 +296,7 @@ class InvariantTest {
                         new RequestFailed(P1, 2, span(0), 1, FailureCause.TIMED_OUT)),
                 broken(
                         ONE_VOTE_A_TERM,
-                        "n2 voted for n1 in term 2, in which it had voted for n0",
+                        "n2 voted for n1 in term 2 after already voting for n0",
                         new VoteGiven(N2, N0, 2),
                         new VoteGiven(N2, N0, 2),
                         new VoteGiven(N1, N1, 2),
@@ -306,25 +304,25 @@ class InvariantTest {
                         new VoteGiven(N2, N1, 2)),
                 broken(
                         LEGAL_STATUS_TRANSITIONS,
-                        "P1 went from HEALTHY to FAILED",
+                        "P1 made an illegal transition from HEALTHY to FAILED",
                         status(PartitionStatus.HEALTHY, PartitionStatus.FAILED)),
                 broken(
                         LEGAL_STATUS_TRANSITIONS,
-                        "P1 left SUSPECTED although it was HEALTHY",
+                        "P1 left status SUSPECTED, but its status was HEALTHY",
                         trusted(P1)),
                 broken(
                         LEGAL_STATUS_TRANSITIONS,
-                        "P1 went from FAILED to SUSPECTED",
+                        "P1 made an illegal transition from FAILED to SUSPECTED",
                         suspected(P1, StatusReason.HEARTBEAT_MISS),
                         failed(P1, StatusReason.CONFIRMED),
                         status(PartitionStatus.FAILED, PartitionStatus.SUSPECTED)),
                 broken(
                         FAILED_LEAVES_BY_RECOVERY,
-                        "P1 left FAILED by FALSE_ALARM",
+                        "P1 left FAILED for a reason that is not allowed: FALSE_ALARM",
                         healed(P1, StatusReason.FALSE_ALARM)),
                 broken(
                         FAILED_LEAVES_BY_RECOVERY,
-                        "P1 recovered although no recovery completed",
+                        "P1 was marked recovered although no recovery completed",
                         phase(RecoveryPhase.COMPLETE, 1),
                         failed(P1, StatusReason.CONFIRMED),
                         healed(P1, StatusReason.RECOVERED)),
@@ -342,27 +340,26 @@ class InvariantTest {
                         new LockGranted(P1, span(0))),
                 broken(
                         MAX_CONCURRENT_RECOVERIES,
-                        "recoveries of [P0, P1] run at once, but 1 may",
+                        "recoveries of [P0, P1] run concurrently, but the limit is 1",
                         new LockGranted(P1, span(0)),
                         new LockGranted(P0, span(0))),
                 placed(
                         NO_LOCK_WITHOUT_QUORUM,
-                        "a recovery of P1 was admitted with 1 of 3 partitions active",
+                        "a recovery of P1 was admitted with 1 of 3 shards active",
                         suspected(P0, StatusReason.HEARTBEAT_MISS),
                         suspected(P2, StatusReason.HEARTBEAT_MISS),
                         new LockReserved(P1)),
                 broken(
                         QUORUM_JUDGED_RIGHT,
-                        "quorum state 2 was found with 1 active and 0 in progress of 3, which is"
-                                + " state 3",
+                        "quorum state 2 was reported with 1 active and 0 in progress of 3; the correct state is 3",
                         new QuorumJudged(P1, 2, 1, 0, 3)),
                 broken(
                         QUORUM_JUDGED_RIGHT,
-                        "the quorum was taken for lost, but it was not",
+                        "the quorum was wrongly reported as lost",
                         new QuorumLost(2, 3)),
                 new Broken(
                         QUORUM_JUDGED_RIGHT,
-                        "3 of 3 partitions were counted as active, but 2 of 3 were",
+                        "3 of 3 shards were counted as active, but the correct count is 2 of 3",
                         new TraceBuilder()
                                 .place(3)
                                 .at(10, suspected(P1, StatusReason.HEARTBEAT_MISS))
@@ -370,7 +367,7 @@ class InvariantTest {
                                 .build()),
                 placed(
                         QUORUM_JUDGED_RIGHT,
-                        "no observation said that the quorum was lost",
+                        "the quorum was lost, but no observation reported it",
                         suspected(P0, StatusReason.HEARTBEAT_MISS),
                         suspected(P2, StatusReason.HEARTBEAT_MISS)),
                 broken(
@@ -399,41 +396,41 @@ class InvariantTest {
                         finished(1, true)),
                 broken(
                         ATTEMPTS_BOUNDED,
-                        "P1 made attempt 3 of 2",
+                        "P1 made attempt 3, but the limit is 2",
                         finished(1, false),
                         finished(2, false),
                         finished(1, false)),
                 broken(
                         QUEUE_WITHOUT_DUPLICATES,
-                        "P1 was queued while it was queued",
+                        "P1 was queued although it was already in the queue",
                         new Queued(P1, 1),
                         new Queued(P1, 2)),
                 broken(
                         PAUSES_RESUMED,
-                        "paused again during the pause that began at 0.010s",
+                        "operations were paused again during the pause that began at 0.010s",
                         new Paused(),
                         new Paused()),
-                broken(PAUSES_RESUMED, "resumed without a pause", new Resumed(span(0))),
+                broken(PAUSES_RESUMED, "operations resumed without having been paused", new Resumed(span(0))),
                 broken(
                         PAUSES_RESUMED,
-                        "the pause that began at 0.010s is said to have taken 5000000ns",
+                        "the pause that began at 0.010s reported the wrong duration, 5000000ns",
                         new Paused(),
                         new Resumed(span(5))),
                 broken(
                         NO_OPERATION_WHILE_PAUSED,
-                        "P1 accepted an operation 5ms after all had come to rest for a recovery",
+                        "P1 accepted an operation 5ms after all shards had become quiescent for a recovery",
                         new Paused(),
                         new Quiesced(span(10)),
                         new OperationCompleted(P1, span(5))),
                 broken(
                         PAUSES_RESUMED,
-                        "the last recovery is over, but the pause is not",
+                        "the last recovery has ended, but the pause has not",
                         new LockGranted(P1, span(0)),
                         new Paused(),
                         new LockReleased(P1)),
                 placed(
                         ENTITIES_CONSERVED,
-                        "P0 gave 600 entities to P2, but had 400",
+                        "P0 transferred 600 entities to P2, but owned only 400",
                         new EntitiesMoved(P0, P1, 600),
                         new EntitiesMoved(P0, P2, 600)),
                 placed(
@@ -443,144 +440,143 @@ class InvariantTest {
                         phase(RecoveryPhase.REBALANCING, 1)),
                 placed(
                         ENTITIES_CONSERVED,
-                        "P2 was given entities while it was SUSPECTED",
+                        "P2 was assigned entities while it was SUSPECTED",
                         suspected(P2, StatusReason.HEARTBEAT_MISS),
                         new EntitiesMoved(P1, P2, 1)),
                 broken(
                         EPOCHS_MONOTONE,
-                        "incarnation of n1 is number 2, but should be 3",
+                        "incarnation of n1 is number 2, but should be number 3",
                         new NodeRestarted(new NodeId("n1"), 2),
                         new NodeRestarted(new NodeId("n1"), 2)),
                 broken(
                         EPOCHS_MONOTONE,
-                        "round is number 1, but should be 2",
+                        "round is number 1, but should be number 2",
                         new RoundOpened(1, 3),
                         new RoundOpened(2, 3),
                         new RoundCompleted(1, span(20), P1)),
                 broken(
                         EPOCHS_MONOTONE,
-                        "attempt of P1 is number 2, but should be 1",
+                        "attempt of P1 is number 2, but should be number 1",
                         phase(RecoveryPhase.DETECTING, 1),
                         finished(1, false),
                         failed(P1, StatusReason.CONFIRMED),
                         phase(RecoveryPhase.DETECTING, 2)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "1 recoveries were counted, but 1 hold a permit and 1 wait",
+                        "1 recoveries were counted as in progress, but 1 hold a permit and 1 wait for one",
                         new LockReserved(P1),
                         new LockGranted(P1, span(10)),
                         new LockReserved(P0),
                         new QuorumJudged(P0, 1, 2, 1, 3)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "P1 waits since 0.010s, but is said to have waited for 20000000ns",
+                        "P1 has waited since 0.010s, but reported a wait of 20000000ns",
                         new LockReserved(P1),
                         new LockGranted(P1, span(20))),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "P1 gave up, but did not wait",
+                        "P1 gave up, but was not waiting for a permit",
                         new LockReserved(P1),
                         new LockGranted(P1, span(10)),
                         new LockTimedOut(P1)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "1 recoveries were counted, but 0 hold a permit and 0 wait",
+                        "1 recoveries were counted as in progress, but 0 hold a permit and 0 wait for one",
                         new LockReserved(P1),
                         new LockCollided(P1, 2),
                         new QuorumJudged(P0, 1, 2, 1, 3)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "P1 collided, but did not wait",
+                        "P1 collided, but was not waiting for a permit",
                         new LockReserved(P1),
                         new LockCollided(P1, 2),
                         new LockCollided(P1, 2)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "P1 gave back what it did not hold",
+                        "P1 released a permit that it did not hold",
                         new LockReserved(P1),
                         new LockReleased(P1)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "P1 was refused as recovering, but it is not",
+                        "P1 was refused as already recovering, but no recovery was in progress",
                         new LockRefused(P1, RefusalCause.ALREADY_RECOVERING)),
                 broken(
                         COMPLETE_MEANS_HEALTHY,
-                        "the recovery of P1 was complete at 0.020s, but it stayed FAILED",
+                        "the recovery of P1 completed at 0.020s, but the shard stayed FAILED",
                         failed(P1, StatusReason.CONFIRMED),
                         phase(RecoveryPhase.COMPLETE, 1),
                         new LockReleased(P1)),
                 placed(
                         COMPLETE_MEANS_HEALTHY,
-                        "the recovery of P1 was complete, but its node n1 stayed down",
+                        "the recovery of P1 completed, but its node n1 stayed down",
                         new NodeCrashed(new NodeId("n1")),
                         phase(RecoveryPhase.COMPLETE, 1),
                         new LockReleased(P1)),
                 broken(
                         FAILED_ATTEMPTS_FOLLOWED_UP,
-                        "nothing followed the failed attempt 2 of P1",
+                        "failed attempt 2 of P1 was neither retried nor escalated",
                         failed(P1, StatusReason.CONFIRMED),
                         finished(2, false)),
                 broken(
                         FAILED_ATTEMPTS_FOLLOWED_UP,
-                        "P1 was given up before its last attempt had failed",
+                        "P1 was escalated before its last attempt had failed",
                         new Escalated(P1, EscalationCause.RETRIES_EXHAUSTED)),
                 broken(
                         FAILED_ATTEMPTS_FOLLOWED_UP,
-                        "attempt 2 of P1 is to be repeated, which is not its turn",
+                        "a retry was scheduled after attempt 2 of P1, although none was due",
                         new RetryScheduled(P1, 2, span(100))),
                 broken(
                         QUEUE_CONSERVED,
-                        "1 recovery said to be queued, but 2 were",
+                        "the queue reported 1 recovery, but held 2",
                         new Queued(P1, 1),
                         new Queued(P0, 2),
                         new Livelock(1)),
                 broken(
                         QUEUE_CONSERVED,
-                        "P1 was drained, but its recovery was not started",
+                        "P1 was drained from the queue, but its recovery was not started",
                         new Queued(P1, 1),
                         new Drained(1)),
                 broken(
                         RECOVERY_WITHIN_PAUSE,
-                        "P1 entered DETECTING while operations in flight are still waited for",
+                        "P1 entered DETECTING while the pause was still waiting for in-flight operations",
                         new Paused(),
                         phase(RecoveryPhase.DETECTING, 1)),
                 broken(
                         RECOVERY_WITHIN_PAUSE,
-                        "P1 entered DETECTING while the time for operations in flight was over",
+                        "P1 entered DETECTING while the wait for in-flight operations had timed out",
                         new Paused(),
                         new PauseTimedOut(1),
                         phase(RecoveryPhase.DETECTING, 1)),
                 broken(
                         RECOVERY_WITHIN_PAUSE,
-                        "the recovery of P1 was called inconsistent while no operation is in"
-                                + " flight",
+                        "the recovery of P1 was reported as inconsistent while no operation was in flight",
                         new Paused(),
                         new Quiesced(span(0)),
                         new AttemptFinished(P1, 1, true, true)),
                 placed(
                         BARRIER_WAITS_FOR_ALL,
-                        "a round expects 2 partitions, but 3 are due",
+                        "a round expects 2 shards, but should expect 3",
                         new RoundOpened(1, 2)),
                 placed(
                         BARRIER_WAITS_FOR_ALL,
-                        "a round ended as if P2 had arrived",
+                        "a round counted P2 as arrived, but no arrival was delivered",
                         arrives("n0"),
                         new RoundOpened(1, 3),
                         arrives("n1"),
                         new RoundCompleted(1, span(20), P1)),
                 placed(
                         BARRIER_WAITS_FOR_ALL,
-                        "a round broke although no partition was missing",
+                        "a round broke although no shard was missing",
                         new RoundOpened(1, 3),
                         new RoundBroken(1, List.of())),
                 placed(
                         BARRIER_WAITS_FOR_ALL,
-                        "a round went on although no partition was missing",
+                        "a round continued past its deadline although no shard was missing",
                         new RoundOpened(1, 3),
                         new RoundWentOn(1, List.of())),
                 placed(
                         BARRIER_WAITS_FOR_ALL,
-                        "P1 was missed although it is taken to be failed",
+                        "P1 was reported missing from a round although it had been declared failed",
                         failed(P1, StatusReason.CONFIRMED),
                         new RoundOpened(1, 2),
                         new RoundBroken(1, List.of(P1))),
@@ -593,8 +589,7 @@ class InvariantTest {
                         failed(P1, StatusReason.HEARTBEAT_MISS)),
                 new Broken(
                         NO_UNNECESSARY_FAILURE,
-                        "P1 was declared failed, and was back by itself 300ms later, before its"
-                                + " recovery had helped",
+                        "P1 was declared failed, but came back on its own 300ms later, before its recovery had helped",
                         new TraceBuilder()
                                 .at(100, new PartitionDown(P1, DownCause.PAUSED))
                                 .at(500, suspected(P1, StatusReason.HEARTBEAT_MISS))
@@ -604,30 +599,29 @@ class InvariantTest {
                         2),
                 placed(
                         NO_PREMATURE_ESCALATION,
-                        "P1 was left to an operator although 2 of 3 partitions were up",
+                        "P1 was escalated to an operator with 2 of 3 shards up",
                         new PartitionDown(P1, DownCause.CRASHED),
                         new Escalated(P1, EscalationCause.QUORUM_LOST)),
                 placed(
                         QUORUM_IN_TRUTH,
-                        "a recovery of P1 began with 1 of 3 partitions up",
+                        "a recovery of P1 began with 1 of 3 shards up",
                         new PartitionDown(P1, DownCause.CRASHED),
                         new PartitionDown(P2, DownCause.CUT_OFF),
                         new LockGranted(P1, span(0))),
                 broken(
                         REDISTRIBUTION_AT_REST,
-                        "the entities of P1 were redistributed although 2 partitions had not come"
-                                + " to rest",
+                        "the entities of P1 were redistributed with operations still in flight on 2 shards",
                         new PauseTimedOut(2),
                         phase(RecoveryPhase.REDISTRIBUTING, 1)),
                 placed(
                         LIVE_OWNERS,
-                        "500 entities of P1 were given to P2, which is down",
+                        "500 entities of P1 moved to P2, which is down",
                         new PartitionDown(P2, DownCause.CRASHED),
                         new EntitiesMoved(P1, P2, 500)),
-                broken(BOUNDED_QUEUE, "P1 is number 6 of those put off", new Queued(P1, 6)),
+                broken(BOUNDED_QUEUE, "deferring the recovery of P1 brings the queue depth to 6", new Queued(P1, 6)),
                 new Broken(
                         NO_SPLIT_BRAIN,
-                        "A and B both act as the quorum, and cannot talk to each other",
+                        "A and B both act as the quorum while they cannot reach each other",
                         new TraceBuilder()
                                 .place(2)
                                 .at(
@@ -891,7 +885,7 @@ class InvariantTest {
                                         phase(RecoveryPhase.REDISTRIBUTING, 1)),
                                 slow))
                 .extracting(Violation::sentence)
-                .containsExactly("P2 was given entities while it was SUSPECTED");
+                .containsExactly("P2 was assigned entities while it was SUSPECTED");
     }
 
     private static Trace given(Observation one, Observation other) {
@@ -942,13 +936,13 @@ class InvariantTest {
                                                 detecting)
                                         .build()))
                 .containsExactly(
-                        "P1 entered DETECTING while operations in flight are still waited for");
+                        "P1 entered DETECTING while the pause was still waiting for in-flight operations");
         assertThat(
                         byFlag(
                                 new TraceBuilder()
                                         .at(10, new LockGranted(P1, span(0)), detecting)
                                         .build()))
-                .containsExactly("P1 entered DETECTING while there is no pause");
+                .containsExactly("P1 entered DETECTING while no pause was in effect");
         assertThat(
                         byFlag(
                                 new TraceBuilder()
@@ -957,7 +951,7 @@ class InvariantTest {
                                         .at(30, new LockGranted(P1, span(0)), detecting)
                                         .build()))
                 .containsExactly(
-                        "P1 entered DETECTING while the time for operations in flight was over");
+                        "P1 entered DETECTING while the wait for in-flight operations had timed out");
     }
 
     @Test
@@ -976,7 +970,7 @@ class InvariantTest {
                         .at(50, finished(1, true));
         assertThat(byFlag(interrupted.build()))
                 .containsExactly(
-                        "the recovery of P1 was called consistent while no operation is in flight");
+                        "the recovery of P1 was reported as consistent while no operation was in flight");
     }
 
     private static List<String> byFlag(Trace trace) {
@@ -1006,8 +1000,7 @@ class InvariantTest {
         assertThat(worked.invariant().check(worked.trace(), proceeding()))
                 .extracting(Violation::sentence)
                 .containsExactly(
-                        "the recovery of P1 was called consistent while the time for operations in"
-                                + " flight was over");
+                        "the recovery of P1 was reported as consistent while the wait for in-flight operations had timed out");
     }
 
     @Test
@@ -1094,7 +1087,7 @@ class InvariantTest {
                         .build();
         assertThat(FAILED_LEAVES_BY_RECOVERY.check(trace, RULES))
                 .extracting(Violation::sentence)
-                .containsExactly("P1 recovered although no recovery completed");
+                .containsExactly("P1 was marked recovered although no recovery completed");
     }
 
     @Test
@@ -1119,7 +1112,7 @@ class InvariantTest {
                         new RoundBroken(1, List.of()));
         assertThat(oneIsLeft.invariant().check(oneIsLeft.trace(), RULES))
                 .extracting(Violation::sentence)
-                .containsExactly("a round broke although no partition was missing");
+                .containsExactly("a round broke although no shard was missing");
     }
 
     @Test
@@ -1127,7 +1120,7 @@ class InvariantTest {
         assertThat(EPOCHS_MONOTONE.check(failsAgainUnderWay(2), RULES)).isEmpty();
         assertThat(EPOCHS_MONOTONE.check(failsAgainUnderWay(1), RULES))
                 .extracting(Violation::sentence)
-                .containsExactly("attempt of P1 is number 1, but should be 2");
+                .containsExactly("attempt of P1 is number 1, but should be number 2");
         var third =
                 broken(
                         ATTEMPTS_BOUNDED,
@@ -1161,16 +1154,16 @@ class InvariantTest {
         assertThat(attempts(finished(1, false), new AttemptRestarted(P1, 2), finished(3, false)))
                 .isEmpty();
         assertThat(attempts(finished(1, false), finished(3, false)))
-                .containsExactly("P1 made attempt 3 of 2");
+                .containsExactly("P1 made attempt 3, but the limit is 2");
         assertThat(
                         attempts(
                                 finished(1, false),
                                 finished(2, false),
                                 new AttemptRestarted(P1, 2),
                                 finished(3, false)))
-                .containsExactly("P1 made attempt 3 of 2");
+                .containsExactly("P1 made attempt 3, but the limit is 2");
         assertThat(attempts(new AttemptRestarted(P1, 1), finished(2, false), finished(3, false)))
-                .containsExactly("P1 made attempt 3 of 2");
+                .containsExactly("P1 made attempt 3, but the limit is 2");
     }
 
     @Test
@@ -1189,7 +1182,7 @@ class InvariantTest {
                                 new ActionTaken(
                                         0, "operator-retry", "OperatorRetry[partition=P10]"),
                                 finished(1, false)))
-                .containsExactly("P1 made attempt 3 of 2");
+                .containsExactly("P1 made attempt 3, but the limit is 2");
         var another =
                 broken(
                         EPOCHS_MONOTONE,

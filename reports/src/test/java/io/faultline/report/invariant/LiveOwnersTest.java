@@ -59,7 +59,7 @@ class LiveOwnersTest {
             mode = Mode.EXCLUDE)
     void whoIsOutOfReachGetsNothing(DownCause cause) {
         assertThat(violations(new PartitionDown(P2, cause), REBALANCING, BACK))
-                .containsExactly("500 entities of P1 were given to P2, which is down");
+                .containsExactly("500 entities of P1 moved to P2, which is down");
     }
 
     @Test
@@ -82,6 +82,6 @@ class LiveOwnersTest {
                                 REBALANCING,
                                 BACK,
                                 RECOVERED))
-                .containsExactly("P2 was given entities and recovered, but is still out of reach");
+                .containsExactly("P2 was assigned entities and marked recovered, but is still unreachable");
     }
 }

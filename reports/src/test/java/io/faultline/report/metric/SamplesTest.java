@@ -144,7 +144,7 @@ class SamplesTest {
 
     @Test
     void negativeSpansAreRefused() {
-        assertThatThrownBy(() -> Samples.of(-1)).hasMessageContaining("not negative");
+        assertThatThrownBy(() -> Samples.of(-1)).hasMessageContaining("must not be negative");
     }
 
     @Test

@@ -50,10 +50,10 @@ class QuantityTest {
         assertThat(said(new EntitiesMoved(P0, P1, 1))).isEqualTo("1 entity moves from P0 to P1");
         assertThat(said(new EntitiesMoved(P0, P1, 3))).isEqualTo("3 entities move from P0 to P1");
         assertThat(said(new TransferCompleted(P0, RecoveryPhase.REBALANCING, 1, span(5))))
-                .startsWith("1 entity has arrived after");
+                .startsWith("1 entity arrives after");
         assertThat(said(new BalanceFinished(BalanceEnd.BALANCED, 1, 1)))
                 .endsWith("1 entity moved in 1 round");
-        assertThat(said(new PauseTimedOut(1))).endsWith("1 partition is not at rest");
-        assertThat(said(new PauseTimedOut(2))).endsWith("2 partitions are not at rest");
+        assertThat(said(new PauseTimedOut(1))).endsWith("1 shard is not quiescent");
+        assertThat(said(new PauseTimedOut(2))).endsWith("2 shards are not quiescent");
     }
 }

@@ -63,7 +63,7 @@ class AssertionsTest {
         assertThat(judge(List.of(), LINE.formatted("Always", false)))
                 .singleElement()
                 .returns("always \"m \"1\"\"", Judgement::name)
-                .returns("bank found it false at 1.000s", Judgement::finding);
+                .returns("bank failed the assertion at 1.000s", Judgement::finding);
     }
 
     @Test

@@ -25,13 +25,13 @@ class ThresholdTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "p99<2600ms     | VIOLATED | measured 2.600s in 2 samples",
-                "p99<=2600ms    | HELD     | measured 2.600s in 2 samples",
-                "p(99.9) <= 3s  | HELD     | measured 2.600s in 2 samples",
-                "p50<2001ms     | HELD     | measured 2.000s in 2 samples",
-                "mean=2.3s      | HELD     | measured 2.300s in 2 samples",
-                "max>1m         | VIOLATED | measured 2.600s in 2 samples",
-                "min>=2000000us | HELD     | measured 2.000s in 2 samples",
+                "p99<2600ms     | VIOLATED | measured 2.600s over 2 samples",
+                "p99<=2600ms    | HELD     | measured 2.600s over 2 samples",
+                "p(99.9) <= 3s  | HELD     | measured 2.600s over 2 samples",
+                "p50<2001ms     | HELD     | measured 2.000s over 2 samples",
+                "mean=2.3s      | HELD     | measured 2.300s over 2 samples",
+                "max>1m         | VIOLATED | measured 2.600s over 2 samples",
+                "min>=2000000us | HELD     | measured 2.000s over 2 samples",
                 "count>=2       | HELD     | measured 2",
                 "count = 3      | VIOLATED | measured 2",
             })
@@ -110,16 +110,16 @@ class ThresholdTest {
             value = {
                 "suspicion.latenzy | p99<1s     | unknown metric 'suspicion.latenzy'; known:"
                         + " absence.duration, ale",
-                "suspicion.latency | p99<2600   | threshold 'p99<2600' has no bound that fits; su",
-                "suspicion.latency | <2600ms    | threshold '<2600ms' names no statistic; suspici",
-                "suspicion.latency | p99~1s     | cannot read threshold 'p99~1s'; suspicion.laten",
-                "suspicion.latency | p99<       | cannot read threshold 'p99<'; suspicion.latency",
-                "suspicion.latency | p999<1s    | a percentile lies in [0, 100], but was 999",
+                "suspicion.latency | p99<2600   | threshold 'p99<2600' has an invalid bound; su",
+                "suspicion.latency | <2600ms    | threshold '<2600ms' must name a statistic; suspici",
+                "suspicion.latency | p99~1s     | cannot parse threshold 'p99~1s'; suspicion.laten",
+                "suspicion.latency | p99<       | cannot parse threshold 'p99<'; suspicion.latency",
+                "suspicion.latency | p999<1s    | a percentile must be between 0 and 100; got 999",
                 "suspicion.latency | median<1s  | unknown statistic 'median'; known: count, min,",
-                "suspicion.latency | count>=1s  | threshold 'count>=1s' has no bound that fits;",
-                "failures          | count<1    | threshold 'count<1' names a statistic; failures",
-                "failures          | <1%        | threshold '<1%' has no bound that fits; failures",
-                "failures          | <-1        | threshold '<-1' has no bound that fits; failures",
+                "suspicion.latency | count>=1s  | threshold 'count>=1s' has an invalid bound;",
+                "failures          | count<1    | threshold 'count<1' must not name a statistic; failures",
+                "failures          | <1%        | threshold '<1%' has an invalid bound; failures",
+                "failures          | <-1        | threshold '<-1' has an invalid bound; failures",
             })
     void whatCannotBeReadIsAnsweredByWhatWouldBeRight(
             String metric, String condition, String message) {

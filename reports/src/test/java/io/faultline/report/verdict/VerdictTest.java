@@ -45,6 +45,14 @@ class VerdictTest {
     }
 
     @Test
+    void aFailedAssertionComesBeforeOtherViolations() {
+        var failed = new Judgement("never assertion-failed", SAFETY, VIOLATED, "");
+
+        assertThat(new Verdict(List.of(SAFE, SLOW, UNSAFE, failed)).byUrgency())
+                .containsExactly(failed, UNSAFE, SLOW, SAFE);
+    }
+
+    @Test
     void coverageIsNeverViolated() {
         assertThatThrownBy(() -> new Judgement("faults", COVERAGE, VIOLATED, ""))
                 .hasMessageContaining("inconclusive");

@@ -149,10 +149,10 @@ class EstimateTest {
         assertThat(before).isBetween(3, 40); // of 41 if nothing is split, else of 21
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Ascents.begin(folder, scenario, peril, 5, "1"))
-                .withMessageContaining("go on with --resume");
+                .withMessageContaining("continue with --resume");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Ascents.resume(folder, scenario.withSeed(2), peril, 5, "1"))
-                .withMessageContaining("is another one");
+                .withMessageContaining("has different settings");
 
         try (var log = Ascents.resume(folder, scenario, peril, 5, "1")) {
             assertThat(estimate(scenario, peril, plain, Optional.of(log), NOTHING))
@@ -213,7 +213,7 @@ class EstimateTest {
         var scenario = outages(3, 60);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Peril.of("4-down", scenario))
-                .withMessage("4-down cannot happen, since there are 3 partitions; ask for fewer");
+                .withMessage("4-down cannot happen, because topology.partitions is 3; choose a smaller number");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         Peril.of(
@@ -222,7 +222,7 @@ class EstimateTest {
                                         .with("topology", "{ partitions: 0, nodes: 1 }")
                                         .chaos("1s")
                                         .scenario()))
-                .withMessage("what can be estimated is about partitions, and it has none");
+                .withMessage("estimate requires shards, but it defines none");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Peril.of("doom", scenario))
                 .withMessageStartingWith("unknown event 'doom'; known: quorum-loss");

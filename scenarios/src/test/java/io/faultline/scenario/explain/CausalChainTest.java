@@ -45,7 +45,7 @@ class CausalChainTest {
         assertThat(chain.isComplete()).isTrue();
         assertThat(chain.steps().stream().map(step -> step.sentence()))
                 .startsWith(
-                        "fault 0 begins: crash of P2",
+                        "fault 0 begins: crash on P2",
                         "fault 0 takes effect",
                         "node n2 crashes",
                         "P2 is down: crashed",
@@ -72,7 +72,7 @@ class CausalChainTest {
         var chain = Explained.of("failures/split-brain-of-views", Map.of()).chain();
         assertThat(chain.isComplete()).isTrue();
         assertThat(chain.steps().getFirst().sentence())
-                .startsWith("fault 0 begins: network-split of P6");
+                .startsWith("fault 0 begins: network-split on P6");
     }
 
     @Test
@@ -115,7 +115,7 @@ class CausalChainTest {
                                 """)
                         .chain();
         assertThat(chain.steps().getFirst().sentence())
-                .isEqualTo("fault 0 begins: message-loss of P1");
+                .isEqualTo("fault 0 begins: message-loss on P1");
     }
 
     @Test
@@ -145,9 +145,8 @@ class CausalChainTest {
         assertThat(chain.isComplete()).isTrue();
         assertThat(chain.lines(25))
                 .containsExactly(
-                        "  all the time  the network loses 30 % of all messages",
-                        "        1.900s  P7 healthy → suspected: heartbeat miss, since its"
-                                + " heartbeats are lost");
+                        "    throughout  the network loses 30 % of all messages",
+                        "        1.900s  P7 healthy → suspected: heartbeat miss, because its heartbeats are lost");
         var drawn = Explained.of("failures/flapping-node", Map.of("topology.network.loss", "25%"));
         assertThat(drawn.chain().lines(25).getFirst())
                 .endsWith("the network loses 25 % of all messages");
@@ -193,7 +192,7 @@ class CausalChainTest {
         assertThat(chain.lines(25))
                 .containsExactly(
                         "        0.000s  Ping[]",
-                        "                … 2 more like it, up to the next line",
+                        "                … 2 more like this, up to the next line",
                         "        0.003s  Ping[]",
                         "        0.004s  Pong[]");
     }
@@ -211,14 +210,14 @@ class CausalChainTest {
                         "        0.000s  Crack[where=1]",
                         "        0.001s  Ping[]",
                         "        0.002s  Pong[]",
-                        "                … and so on, 39 times more, until 0.080s",
+                        "                … repeated 39 more times, until 0.080s",
                         "        0.081s  Crack[where=2]");
     }
 
     @Test
     void aLongChainIsCutInTheMiddle() {
         var chain = Explained.of("emergent/overload-cascade", Map.of()).chain();
-        assertThat(chain.lines(25)).hasSize(25).anyMatch(line -> line.contains("lines left out"));
+        assertThat(chain.lines(25)).hasSize(25).anyMatch(line -> line.contains("lines omitted"));
         assertThat(chain.lines(25).getFirst()).contains("fault 0 begins");
         assertThat(chain.lines(25).getLast()).contains("P0 suspected → failed");
         assertThat(chain.lines(100)).hasSizeBetween(26, 100);
@@ -229,10 +228,10 @@ class CausalChainTest {
         var chain = Explained.text(ELECTIONS).chain();
         assertThat(chain.steps().stream().map(step -> step.sentence()))
                 .containsExactly(
-                        "fault 0 begins: bridge of P0",
-                        "n1 asks for votes in term 2",
-                        "n1 leads in term 2");
-        assertThat(chain.lines(9).get(1)).endsWith(", since nothing is heard of leader n0");
+                        "fault 0 begins: bridge on P0",
+                        "n1 requests votes for term 2",
+                        "n1 becomes leader in term 2");
+        assertThat(chain.lines(9).get(1)).endsWith(", because leader n0 is silent");
     }
 
     @Test
@@ -257,6 +256,6 @@ class CausalChainTest {
         var chain = Explained.of("failures/retry-storm", Map.of()).chain();
         assertThat(chain.steps().getFirst().sentence()).startsWith("fault 0 begins: pause");
         assertThat(chain.steps().stream().map(step -> step.sentence()))
-                .anyMatch(sentence -> sentence.startsWith("a client asks P"));
+                .anyMatch(sentence -> sentence.startsWith("a client retries a request to P"));
     }
 }

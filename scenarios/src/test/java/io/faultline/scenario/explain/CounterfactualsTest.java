@@ -48,15 +48,15 @@ class CounterfactualsTest {
                         .consequences();
         assertThat(consequences.tree())
                 .containsExactly(
-                        "6.000s  fault 0 begins: crash of P2",
+                        "6.000s  fault 0 begins: crash on P2",
                         "└─ 8.900s  P2 is declared failed",
-                        "   └─ 17.300s  P3 is declared failed by mistake",
-                        "      ├─ 25.700s  P4 is declared failed by mistake",
-                        "      │  └─ 34.000s  P0 is declared failed by mistake",
-                        "      │     └─ 43.100s  P1 is declared failed by mistake",
-                        "      │        └─ 51.500s  P2 is declared failed by mistake",
-                        "      │           └─ 60.500s  P3 is declared failed by mistake",
-                        "      │              └─ 68.900s  P4 is declared failed by mistake",
+                        "   └─ 17.300s  P3 is declared failed (false positive)",
+                        "      ├─ 25.700s  P4 is declared failed (false positive)",
+                        "      │  └─ 34.000s  P0 is declared failed (false positive)",
+                        "      │     └─ 43.100s  P1 is declared failed (false positive)",
+                        "      │        └─ 51.500s  P2 is declared failed (false positive)",
+                        "      │           └─ 60.500s  P3 is declared failed (false positive)",
+                        "      │              └─ 68.900s  P4 is declared failed (false positive)",
                         "      └─ 17.300s  breaks no-false-failure");
         assertThat(consequences.offspring()).isEqualTo(1);
         assertThat(consequences.depth()).isEqualTo(8);
@@ -87,11 +87,10 @@ class CounterfactualsTest {
                         .consequences();
         assertThat(consequences.tree().stream().filter(line -> line.contains("P")))
                 .containsExactly(
-                        "1.000s  fault 0 begins: crash of P1",
+                        "1.000s  fault 0 begins: crash on P1",
                         "└─ 5.600s  P1 is declared failed",
-                        "   └─ 5.600s  never partition-failed  (joint: without P1 at 5.600s it"
-                                + " would have come later, of P3 at 7.600s)",
-                        "3.000s  fault 1 begins: crash of P3",
+                        "   └─ 5.600s  never partition-failed  (joint causes: without P1 at 5.600s it would have occurred later, caused by P3 at 7.600s)",
+                        "3.000s  fault 1 begins: crash on P3",
                         "└─ 7.600s  P3 is declared failed");
         assertThat(consequences.offspring()).isZero();
     }
@@ -111,8 +110,7 @@ class CounterfactualsTest {
         assertThat(failure.causes()).containsExactly(new Edge(0, true), new Edge(1, true));
         assertThat(consequences.tree())
                 .contains(
-                        "└─ 5.600s  P1 is declared failed  (joint: it happens unless both fault 0"
-                                + " and fault 1 are taken away)");
+                        "└─ 5.600s  P1 is declared failed  (joint causes: it occurs unless both fault 0 and fault 1 are removed)");
         assertThat(consequences.dot()).contains("n0 -> n2 [style=dashed, label=\"joint\"]");
     }
 
@@ -154,11 +152,10 @@ class CounterfactualsTest {
                 """;
         assertThat(Explained.text(HEAD + twice).consequences().tree())
                 .containsExactly(
-                        "1.000s  fault 0 begins: crash of P1",
-                        "└─ 5.600s  P1 is declared failed  (joint: without fault 0 it would have"
-                                + " come later, of fault 1)",
+                        "1.000s  fault 0 begins: crash on P1",
+                        "└─ 5.600s  P1 is declared failed  (joint causes: without fault 0 it would have occurred later, caused by fault 1)",
                         "   └─ 5.600s  never partition-failed",
-                        "5.650s  fault 1 begins: crash of P1");
+                        "5.650s  fault 1 begins: crash on P1");
     }
 
     @Test
@@ -185,8 +182,7 @@ class CounterfactualsTest {
                         .consequences();
         assertThat(consequences.tree())
                 .contains(
-                        "└─ 6.050s  redistribution-at-rest  (and not without fault 1 and P0 at"
-                                + " 1.000s)");
+                        "└─ 6.050s  redistribution-at-rest  (also requires fault 1 and P0 at 1.000s)");
         assertThat(consequences.nodes().getLast().causes()).contains(new Edge(0, false));
         assertThat(consequences.parent(consequences.nodes().size() - 1))
                 .contains(new Edge(0, false));
@@ -204,10 +200,10 @@ class CounterfactualsTest {
                 .filteredOn(node -> node.what() == What.FAILURE && node.causes().equals(joint))
                 .extracting(Consequences.Node::text)
                 .containsExactly(
-                        "P1 is declared failed by mistake",
-                        "P3 is declared failed by mistake",
-                        "P4 is declared failed by mistake",
-                        "P0 is declared failed by mistake");
+                        "P1 is declared failed (false positive)",
+                        "P3 is declared failed (false positive)",
+                        "P4 is declared failed (false positive)",
+                        "P0 is declared failed (false positive)");
     }
 
     @Test
@@ -292,7 +288,7 @@ class CounterfactualsTest {
         assertThat(svg.split("<rect ", -1)).hasSize(consequences.nodes().size() + 1);
         int edges = consequences.nodes().stream().mapToInt(node -> node.causes().size()).sum();
         assertThat(svg.split("<path class=\"f-none ", -1)).hasSize(edges + 1);
-        assertThat(svg).contains(">7.700s</text>", ">fault 0 begins: crash of P2</text>");
+        assertThat(svg).contains(">7.700s</text>", ">fault 0 begins: crash on P2</text>");
         var again = Explained.of("failures/tight-timeouts", Map.of()).consequences();
         assertThat(new ConsequencesDrawing(again).svg()).isEqualTo(svg);
     }
@@ -329,7 +325,7 @@ class CounterfactualsTest {
                                         """)
                         .consequences();
         assertThat(consequences.nodes().get(1).causes()).isEmpty();
-        assertThat(consequences.tree().get(1)).endsWith("(without any fault or action, too)");
+        assertThat(consequences.tree().get(1)).endsWith("(also occurs without any fault or action)");
     }
 
     @Test
@@ -357,7 +353,7 @@ class CounterfactualsTest {
                         "1.000s  action 0: report",
                         "2.000s  action 1: report",
                         "3.000s  action 2: report",
-                        "└─ 3.000s  P1 is declared failed by mistake  (and not without action 0)",
+                        "└─ 3.000s  P1 is declared failed (false positive)  (also requires action 0)",
                         "   └─ 3.000s  never partition-failed");
     }
 

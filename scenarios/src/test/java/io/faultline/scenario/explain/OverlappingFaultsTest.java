@@ -62,7 +62,7 @@ class OverlappingFaultsTest {
 
         assertThat(Explained.isViolated(blaming("crash", "10s..20s", crash))).isFalse();
         assertThat(chain(blaming("pause", "10s..20s", crash)).getFirst())
-                .startsWith("fault 0 begins: pause of P1");
+                .startsWith("fault 0 begins: pause on P1");
     }
 
     @Test
@@ -90,7 +90,7 @@ class OverlappingFaultsTest {
                         "unnecessary.failures{fault:pause}",
                         "=0");
 
-        assertThat(chain(text).getFirst()).startsWith("fault 0 begins: pause of P1");
+        assertThat(chain(text).getFirst()).startsWith("fault 0 begins: pause on P1");
     }
 
     @Test

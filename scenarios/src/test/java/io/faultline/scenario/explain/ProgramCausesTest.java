@@ -53,8 +53,7 @@ class ProgramCausesTest {
         assertThat(chain.steps().stream().map(CausalChain.Step::text))
                 .containsExactly(
                         "fault 0 begins: crash",
-                        "reader: call 1 returned b, since it lacks what was acknowledged at"
-                                + " 2.000s");
+                        "reader: call 1 returned b, because a write acknowledged at 2.000s is missing");
     }
 
     @Test

@@ -123,13 +123,13 @@ class SilenceTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    message-loss: { from: [n1], messages: [heartbeat] } | message-loss of P1 | its heartbeats are lost
+                    message-loss: { from: [n1], messages: [heartbeat] } | message-loss on P1 | its heartbeats are lost
                     message-loss: { to: [coordinator], messages: [heartbeat] } | message-loss | its heartbeats are lost
-                    isolation: { nodes: [n1], messages: [heartbeat] } | isolation of P1 | its heartbeats are lost
-                    message-delay: { extra: 5s, from: [n1] } | message-delay of P1 | its heartbeats are late
-                    clogged-link: { from: [n1], messages: [heartbeat] } | clogged-link of P1 | its heartbeats are late
-                    own: { class: HERE.BadCable, node: n1 } | bad-cable of P1 | its heartbeats are lost
-                    own: { class: HERE.BadCable, node: n1, late: 5000 } | bad-cable of P1 | its heartbeats are late
+                    isolation: { nodes: [n1], messages: [heartbeat] } | isolation on P1 | its heartbeats are lost
+                    message-delay: { extra: 5s, from: [n1] } | message-delay on P1 | its heartbeats are late
+                    clogged-link: { from: [n1], messages: [heartbeat] } | clogged-link on P1 | its heartbeats are late
+                    own: { class: HERE.BadCable, node: n1 } | bad-cable on P1 | its heartbeats are lost
+                    own: { class: HERE.BadCable, node: n1, late: 5000 } | bad-cable on P1 | its heartbeats are late
                     own: { class: HERE.CutCable, node: n1 } | cut-cable | its heartbeats are lost
                     """)
     void aFaultBetweenNodesIsTheCauseWhoeverWroteIt(String fault, String begins, String why) {
@@ -139,7 +139,7 @@ class SilenceTest {
             assertThat(lines.getFirst()).endsWith("fault 0 begins: " + begins.strip());
             assertThat(lines.getLast())
                     .contains(" healthy → suspected")
-                    .endsWith(", since " + why.strip());
+                    .endsWith(", because " + why.strip());
         }
     }
 
@@ -172,7 +172,7 @@ class SilenceTest {
                         assertThat(lines(chain))
                                 .hasSize(2)
                                 .first()
-                                .isEqualTo("all the time  the network loses 60 % of all messages"));
+                                .isEqualTo("throughout  the network loses 60 % of all messages"));
     }
 
     @Test
@@ -185,15 +185,15 @@ class SilenceTest {
                         "");
         assertThat(lines).hasSize(2);
         assertThat(lines.getFirst())
-                .startsWith("all the time  the network is slow: a message took ");
-        assertThat(lines.getLast()).endsWith(", since its heartbeats are late");
+                .startsWith("throughout  the network is slow: a message took ");
+        assertThat(lines.getLast()).endsWith(", because its heartbeats are late");
     }
 
     @Test
     void whoeverStoodStillUntilAMomentAgoWasNotHeardForThatReason() {
         var lines = lines("latency: 50ms", "{ during: 5010ms..7080ms, pause: { nodes: [n1] } }");
-        assertThat(lines.getFirst()).endsWith("fault 0 begins: pause of P1");
-        assertThat(lines.getLast()).endsWith(", since it stood still until 7.080s");
+        assertThat(lines.getFirst()).endsWith("fault 0 begins: pause on P1");
+        assertThat(lines.getLast()).endsWith(", because it was paused until 7.080s");
     }
 
     @Test
@@ -201,7 +201,7 @@ class SilenceTest {
         var lines =
                 lines("latency: 1ms", "{ during: 5010ms..9s, pause: { nodes: [coordinator] } }");
         assertThat(lines.getFirst()).endsWith("fault 0 begins: pause");
-        assertThat(lines.getLast()).endsWith(", since the coordinator stood still until 9.000s");
+        assertThat(lines.getLast()).endsWith(", because the coordinator was paused until 9.000s");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -223,9 +223,7 @@ class SilenceTest {
         assertThat(lines.getFirst()).startsWith("20.000s  fault 0 begins: clock-");
         assertThat(lines.getLast())
                 .endsWith(
-                        ", since the clock of the coordinator "
-                                + how.strip()
-                                + ", though the heartbeats of P0 arrive");
+                        ", because the clock of the coordinator " + how.strip() + ", although heartbeats from P0 arrive");
     }
 
     @Test
@@ -235,11 +233,11 @@ class SilenceTest {
                         + " neighbours: 2 }";
         var slow = lines("latency: 1ms", ghosts, "{ at: 5s, message-delay: { extra: 400ms } }");
         assertThat(slow.getFirst()).contains("fault 0 begins: message-delay");
-        assertThat(slow).anyMatch(line -> line.endsWith(", since its answer is late"));
+        assertThat(slow).anyMatch(line -> line.endsWith(", because its response is late"));
 
         var always = lines("latency: 400ms", ghosts, "");
-        assertThat(always.getFirst()).startsWith("all the time  the network is slow");
-        assertThat(always).anyMatch(line -> line.endsWith(", since its answer is late"));
+        assertThat(always.getFirst()).startsWith("throughout  the network is slow");
+        assertThat(always).anyMatch(line -> line.endsWith(", because its response is late"));
     }
 
     @Test
@@ -248,8 +246,8 @@ class SilenceTest {
                 lines(
                         "latency: 1ms",
                         "{ at: 5s, slow-node: { nodes: [n1], factor: 1, overhead: 5s } }");
-        assertThat(lines.getFirst()).endsWith("fault 0 begins: slow-node of P1");
-        assertThat(lines.getLast()).endsWith(", since it is slow");
+        assertThat(lines.getFirst()).endsWith("fault 0 begins: slow-node on P1");
+        assertThat(lines.getLast()).endsWith(", because it is slow");
     }
 
     /// One that leaves work on a node, which is still there when the fault is over.
@@ -275,9 +273,9 @@ class SilenceTest {
         var many = "{ every: 500ms, for: 1ms, within: 5s..8s, " + chore.formatted("900ms");
         var one = "{ during: 8600ms..8601ms, " + chore.formatted("3s");
         var lines = lines("latency: 1ms", many + ", " + one);
-        assertThat(lines.getFirst()).isEqualTo("8.600s  fault 1 begins: chore of P1");
+        assertThat(lines.getFirst()).isEqualTo("8.600s  fault 1 begins: chore on P1");
         assertThat(lines.getLast())
                 .contains("P1 healthy → suspected")
-                .endsWith(", since nothing is heard of it, though it is up");
+                .endsWith(", because it is silent, although it is up");
     }
 }

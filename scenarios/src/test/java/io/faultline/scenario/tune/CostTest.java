@@ -14,9 +14,9 @@ class CostTest {
     @Test
     void aCostIsAMetricAStatisticOfItOrAWord() {
         assertThat(Cost.parseAll(List.of(" health.ratio "), true))
-                .hasToString("[more health.ratio]");
+                .hasToString("[maximise health.ratio]");
         assertThat(Cost.parseAll(List.of("recovery.latency p(95)"), false))
-                .hasToString("[less recovery.latency p95]");
+                .hasToString("[minimise recovery.latency p95]");
     }
 
     /// A node that only stands still is there, but a recovery of it is as needless.
@@ -31,9 +31,9 @@ class CostTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "recovery.latency        | 'recovery.latency' has samples; say which statistic",
+                "recovery.latency        | 'recovery.latency' is a distribution, so you must name a statistic",
                 "recovery.latency median | unknown statistic 'median'",
-                "failures mean           | 'failures' is one number and has no statistics",
+                "failures mean           | 'failures' is a single value and takes no statistic",
                 "mistake                 | unknown metric 'mistake'",
             })
     void whatIsNoCostIsAnsweredByWhatWouldBe(String text, String message) {

@@ -29,9 +29,9 @@ class GoalTest {
             delimiter = '|',
             value = {
                 "detection.latenzy p99<4s  | unknown metric 'detection.latenzy'",
-                "detection.latency<4s      | threshold '<4s' names no statistic",
-                "detection.latency p99<4   | threshold 'p99<4' has no bound that fits",
-                "<4s                       | cannot read the goal '<4s'",
+                "detection.latency<4s      | threshold '<4s' must name a statistic",
+                "detection.latency p99<4   | threshold 'p99<4' has an invalid bound",
+                "<4s                       | a goal must be a metric and a threshold, as in 'detection.latency p99<400ms'; got '<4s'",
             })
     void whatIsNoGoalIsAnsweredByWhatWouldBe(String text, String message) {
         assertThatThrownBy(() -> Goal.parse(text)).hasMessageStartingWith(message);
