@@ -87,14 +87,12 @@ class CatalogueTest {
     void aNameThatIsMisspeltIsAskedBack() {
         assertMissing("spilt-brain")
                 .withMessage(
-                        "spilt-brain: no scenario of this name, and no file — did you mean"
-                                + " 'split-brain'?");
+                        "spilt-brain: no such scenario or file — did you mean 'split-brain'?");
         assertMissing("anything").withMessageEndingWith("; see './faultline scenario list'");
         assertMissing("luciferase/two-way-cascad").withMessageEndingWith("/two-way-cascade'?");
         assertMissing("two-way-cascade")
                 .withMessage(
-                        "two-way-cascade: no scenario of this name, and no file — did you mean"
-                                + " 'luciferase/two-way-cascade'?");
+                        "two-way-cascade: no such scenario or file — did you mean 'luciferase/two-way-cascade'?");
     }
 
     @Test

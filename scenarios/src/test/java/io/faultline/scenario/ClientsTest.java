@@ -53,17 +53,17 @@ class ClientsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "NO_FSYNC, write write look, missing, server lacks",
+        "NO_FSYNC, write write look, missing, server is missing",
         "REPLAYS_TWICE, write write look, was stored 2 times, server has a duplicate",
         "TORN_LIST, write write look, 'list entries server', no acknowledged write was lost",
-        "SKIPS_LAST, fill drain drain, missing, jobs lacks",
+        "SKIPS_LAST, fill drain drain, missing, jobs is missing",
         "FORGETS_TAKES, fill drain drain, was taken 2 times, jobs has a duplicate",
         "STALE_CACHE, register register register, 'read value',",
         "SKIPS_LAST, lock lock, 'acquire lock',"
     })
     void aMutantIsCaught(Defect defect, String workloads, String order, String durability) {
         var run = run(defect, workloads, checks(workloads));
-        assertThat(finding(run, LINEARIZABLE)).contains("cannot be ordered with", order);
+        assertThat(finding(run, LINEARIZABLE)).contains("cannot be linearized with", order);
         if (durability != null) {
             assertThat(finding(run, DURABLE)).contains(durability);
         }

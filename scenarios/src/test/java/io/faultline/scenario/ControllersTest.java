@@ -109,6 +109,6 @@ class ControllersTest {
                         .verdict()
                         .judgements();
 
-        assertThat(judgements.getFirst().remark()).contains("the nearest was view-changed {");
+        assertThat(judgements.getFirst().remark()).contains("the closest match was view-changed {");
     }
 }

@@ -67,6 +67,6 @@ class EndlessRetriesTest {
     void anotherWordIsRefusedWithTheRightOne() {
         assertThatThrownBy(() -> InlineRuns.scenario(SYSTEM, "attempts: forever", "1m"))
                 .hasMessageContaining(
-                        "'attempts' takes a whole number or unlimited, but was 'forever'");
+                        "'attempts' must be a whole number or unlimited; got 'forever'");
     }
 }

@@ -98,9 +98,7 @@ class FileTextTest {
                                 .allMatch(problem ->
                                         problem.toString()
                                                 .contains(
-                                                        "if this file was moved out of its project,"
-                                                                + " do this in the folder of the"
-                                                                + " project")));
+                                                        "if this file was moved out of its project, run the command in the project directory")));
     }
 
     @Test

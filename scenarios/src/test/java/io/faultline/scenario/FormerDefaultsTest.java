@@ -88,7 +88,7 @@ class FormerDefaultsTest {
     void anOldScenarioHasNoNewSettings() {
         assertThatThrownBy(
                         () -> read("apiVersion: faultline/v1\nexpect: { promises: all }\n" + REST))
-                .hasMessageContaining("2:11: 'promises' came with faultline/v2");
+                .hasMessageContaining("2:11: 'promises' requires faultline/v2");
     }
 
     /// Recoveries of the first version started every machine.
@@ -101,7 +101,7 @@ class FormerDefaultsTest {
         assertThat(remarks("apiVersion: faultline/v2\n" + crash))
                 .singleElement()
                 .asString()
-                .startsWith("the crash at 1.0s has no end, and nothing starts machines here");
+                .startsWith("the crash at 1.0s is permanent: recoveries do not restart nodes");
         assertThat(remarks("apiVersion: faultline/v1\n" + crash)).isEmpty();
         assertThat(remarks("apiVersion: faultline/v2\n" + crash.replace("1s,", "1s, for: 2s,")))
                 .isEmpty();

@@ -114,7 +114,7 @@ class GoalsTest {
     void recoveriesThatWaitForEachOtherReachNothingUntilAnOperatorMendsOne(String goal) {
         var parked = PARKED.formatted(goal);
         var violated = run(parse(parked));
-        assertThat(judged(violated, goal).finding()).isEqualTo("not at all, due by 15.000s");
+        assertThat(judged(violated, goal).finding()).isEqualTo("not reached, due by 15.000s");
         assertThat(violated.verdict().exitCode()).isEqualTo(3);
         var mended =
                 parked.replace(
@@ -123,11 +123,11 @@ class GoalsTest {
         assertThat(judged(held, goal).finding())
                 .isEqualTo(
                         goal.equals("queue-drained")
-                                ? "since 1.000s, due by 15.000s"
-                                : "since 1.225s, due by 15.000s");
+                                ? "reached at 1.000s, due by 15.000s"
+                                : "reached at 1.225s, due by 15.000s");
         assertThat(held.verdict().exitCode()).isZero();
         var late = run(parse(mended.formatted("16s")));
-        assertThat(judged(late, goal).finding()).startsWith("only since 16.");
+        assertThat(judged(late, goal).finding()).startsWith("reached late, at 16.");
         assertThat(late.verdict().exitCode()).isEqualTo(3);
     }
 
@@ -143,7 +143,7 @@ class GoalsTest {
         new TextSummary(false).print(run("0%", CRASH, "throughput-restored"), text);
         assertThat(text)
                 .contains("eventually throughput-restored")
-                .contains("since 13.000s, due by 35.000s");
+                .contains("reached at 13.000s, due by 35.000s");
     }
 
     /// The two on the other side of the split are not asked, nor is the handler who is with them.
@@ -157,19 +157,16 @@ class GoalsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "views-agree|handlers: { A: n0, B: n3 }|handlers: { A: n0 }|two handlers at least,"
-                        + " whose views could differ, in protocol.handlers",
-                "rounds-complete|barrier: { timeout: 2s, work: 300ms, onDeadline: proceed }||a"
-                        + " barrier whose rounds could complete, in protocol.barrier",
-                "throughput-restored|workload: { rate: 50/s, service: 2ms }||operations that could"
-                        + " be completed, in workload",
+                "views-agree|handlers: { A: n0, B: n3 }|handlers: { A: n0 }|at least two handlers in protocol.handlers",
+                "rounds-complete|barrier: { timeout: 2s, work: 300ms, onDeadline: proceed }||a barrier in protocol.barrier",
+                "throughput-restored|workload: { rate: 50/s, service: 2ms }||client operations in workload",
             })
     void whatMeansNothingInASystemIsRefused(String goal, String with, String without, String why) {
         var yaml =
                 SYSTEM.formatted("0%", CRASH, goal).replace(with, without == null ? "" : without);
         assertThatThrownBy(() -> parse(yaml))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageContaining("'%s' needs %s".formatted(goal, why));
+                .hasMessageContaining("'%s' requires %s".formatted(goal, why));
     }
 
     @Tag("slow")

@@ -89,8 +89,7 @@ class ImpactTest {
                 .containsExactly(
                         "  fault             detected  service back     shards  down for  failed",
                         "  crash n1 for 20s  no        when fault ends  1 of 4  20s       20",
-                        "  availability 95 %; longest outage 20s (slo 1s exceeded); 20 requests"
-                                + " failed; no data lost");
+                        "  availability 95 %; longest outage 20s (SLO 1s exceeded); 20 requests failed; no data lost");
     }
 
     @Test
@@ -273,7 +272,7 @@ class ImpactTest {
         assertThat(found(result, "outage"))
                 .extracting(Finding::sentence)
                 .containsExactly(
-                        "P1 was unavailable for 20.000s, and 20 requests failed; slo is 19.000s");
+                        "P1 was unavailable for 20.000s, and 20 requests failed; the SLO is 19.000s");
         assertThat(result.verdict().exitCode()).isEqualTo(3);
         run(crash + "expect: { never: [anything], slo: 20s }").mustHold();
     }
@@ -297,7 +296,7 @@ class ImpactTest {
         var looping = run(CHECKPOINTS.formatted("20s"));
         assertThat(found(looping.result(), "no-progress"))
                 .extracting(Finding::sentence)
-                .containsExactly("P0 restarted from scratch 5 times, and kept none of its work");
+                .containsExactly("P0 restarted from scratch 5 times and kept none of its work");
         assertThat(looping.summary().lines().findFirst().orElseThrow())
                 .contains("a job never makes progress");
         assertThat(found(run(CHECKPOINTS.formatted("40s")).result(), "no-progress")).isEmpty();

@@ -46,7 +46,7 @@ class LivenessTest {
 
         assertThat(judged("20s", crash.formatted("3s")))
                 .returns(Answer.VIOLATED, Judgement::answer)
-                .satisfies(j -> assertThat(j.finding()).contains("13.000s (when verify begins)"));
+                .satisfies(j -> assertThat(j.finding()).contains("13.000s (the start of the verify phase)"));
         assertThat(judged("20s", crash.formatted("10s"))).returns(Answer.HELD, Judgement::answer);
     }
 
@@ -80,7 +80,7 @@ class LivenessTest {
 
         assertThat(judged.answer()).isEqualTo(Answer.HELD);
         assertThat(judged.finding())
-                .endsWith("judged on 3 of 5 partitions; P1, P2 are kept out by fault 0");
+                .endsWith("checked on 3 of 5 shards; P1, P2 are kept down by fault 0");
     }
 
     @Test
@@ -94,7 +94,7 @@ class LivenessTest {
                         """);
 
         assertThat(judged.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(judged.finding()).contains("of them: 2 of 5 partitions; P1, P2, P3 are");
+        assertThat(judged.finding()).contains("the goal is not checked: 2 of 5 shards; P1, P2, P3 are");
     }
 
     @Test
@@ -110,9 +110,9 @@ class LivenessTest {
         assertThat(result.verdict().judgements())
                 .anySatisfy(j ->
                         assertThat(j.finding())
-                                .contains("due by 24.000s (fault 0 ended only at 14.000s"))
+                                .contains("due by 24.000s (fault 0 lasted until 14.000s"))
                 .anySatisfy(
-                        j -> assertThat(j.finding()).startsWith("1 of 1; fault 0 ended only at"));
+                        j -> assertThat(j.finding()).startsWith("1 of 1; fault 0 lasted until"));
     }
 
     @Test
@@ -127,6 +127,6 @@ class LivenessTest {
 
         assertThat(result.verdict().judgements())
                 .anySatisfy(j -> assertThat(j.finding()).endsWith("due by 20.000s"))
-                .noneSatisfy(j -> assertThat(j.finding()).contains("ended only at"));
+                .noneSatisfy(j -> assertThat(j.finding()).contains("lasted until"));
     }
 }

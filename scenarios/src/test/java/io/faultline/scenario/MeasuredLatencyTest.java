@@ -114,12 +114,10 @@ class MeasuredLatencyTest {
                         + "|ms|has 2 columns; choose one, as in empirical(FILE,ms,column=latency)",
                 "start_ms,latency\\n1000,12\\n2000,13"
                         + "|ms|has 2 columns; choose one, as in empirical(FILE,ms,column=latency)",
-                "a,when\\n1,1465886399\\n2,1465886400"
-                        + "|ms,column=when|the column 'when' says when something was measured",
-                "timestamp\\n1000\\n2000|ms|the column 'timestamp' says when something was"
-                        + " measured",
-                "1465886399\\n1465886400|ms|its only column says when something was measured",
-                "latency_s\\n0.012|ms|the column 'latency_s' counts s, but the scenario says ms",
+                "a,when\\n1,1465886399\\n2,1465886400|ms,column=when|the column 'when' contains timestamps",
+                "timestamp\\n1000\\n2000|ms|the column 'timestamp' contains timestamps",
+                "1465886399\\n1465886400|ms|its only column contains timestamps",
+                "latency_s\\n0.012|ms|the column 'latency_s' is in s, but the scenario says ms",
             })
     void theColumnAndItsUnitAreNotGuessed(String csv, String arguments, String message)
             throws IOException {
@@ -138,7 +136,7 @@ class MeasuredLatencyTest {
     void aWorkbookIsCalledOneWhateverItsName() throws IOException {
         Files.write(folder.resolve("rtt.csv"), new byte[] {'P', 'K', 3, 4, 20, 0, 6, 0});
         var message =
-                "rtt.csv is no text but a workbook or another ZIP archive; save the sheet as CSV";
+                "rtt.csv is not text; it is a workbook or another ZIP archive; save the sheet as CSV";
         assertThat(refusal("{ latency: empirical(rtt.csv) }")).isEqualTo(message);
         assertThat(refusal("{ roundTrips: rtt.csv }")).isEqualTo(message);
     }
@@ -192,7 +190,7 @@ class MeasuredLatencyTest {
         assertThat(remarks)
                 .singleElement()
                 .asString()
-                .endsWith("so half of each of 3 times counts");
+                .endsWith("so each time is halved (3 times)");
     }
 
     @Test
@@ -205,8 +203,7 @@ class MeasuredLatencyTest {
         assertThat(latency.quantile(0.76)).isEqualTo(latency.max());
         assertThat(refusal("{ latency: empirical(plain.hlog) }"))
                 .isEqualTo(
-                        "plain.hlog: a log of HdrHistogram does not say its unit; say it, as in"
-                                + " empirical(rtt.hlog,us)");
+                        "plain.hlog: an HdrHistogram log does not record its unit; specify it, as in empirical(rtt.hlog,us)");
         log("tagged.hlog", "reads");
         assertThat(latency("empirical(tagged.hlog,us,tag=reads)")).isEqualTo(latency);
         assertThat(refusal("{ latency: \"empirical(tagged.hlog,us)\" }"))
@@ -234,7 +231,7 @@ class MeasuredLatencyTest {
         assertThat(remarks)
                 .singleElement()
                 .asString()
-                .endsWith("saved.hlog: line 2 is no whole interval, and left out");
+                .endsWith("saved.hlog: skipped line 2: not a complete interval");
     }
 
     @Test
@@ -252,8 +249,7 @@ class MeasuredLatencyTest {
         write("cut.hlog", second.substring(0, 50));
         assertThat(refusal("{ latency: \"empirical(cut.hlog,us)\" }"))
                 .isEqualTo(
-                        "cut.hlog: line 1 is no whole interval of a log of HdrHistogram, nor is any"
-                                + " other");
+                        "cut.hlog: has no complete HdrHistogram interval; the first invalid line is 1");
     }
 
     private void log(String name, String tag) throws FileNotFoundException {
@@ -277,8 +273,7 @@ class MeasuredLatencyTest {
         write("rtt.csv", "latency\n" + "12\n".repeat(5));
         assertThat(refusal("{ latency: empirical(rtt.csv) }"))
                 .isEqualTo(
-                        "rtt.csv: line 2: '12' has no unit; name the column latency_ms, or write"
-                                + " empirical(FILE,ms) (and the same with 4 more values)");
+                        "rtt.csv: line 2: '12' has no unit; name the column latency_ms, or write empirical(FILE,ms) (and likewise for 4 more values)");
         assertThat(refusal("{ latency: empirical(no.csv) }")).isEqualTo("no such file: no.csv");
         assertThat(refusal("{ latency: \"empirical(rtt.csv,weeks)\" }"))
                 .isEqualTo("rtt.csv: unknown unit 'weeks'; known: ns, us, ms, s, min");
@@ -288,7 +283,7 @@ class MeasuredLatencyTest {
         for (var broken : List.of("#DIV/0!", "inf", "about 12")) {
             write("broken.csv", "latency_ms\n" + broken + "\n12\n");
             assertThat(refusal("{ latency: empirical(broken.csv) }"))
-                    .startsWith("broken.csv: line 2: cannot read the time '" + broken + "'");
+                    .startsWith("broken.csv: line 2: cannot parse the time '" + broken + "'");
         }
         write("ragged.csv", "latency_ms,b\n1,2\n7\n1,3,4\n");
         assertThat(refusal("{ latency: empirical(ragged.csv) }"))
@@ -327,7 +322,7 @@ class MeasuredLatencyTest {
     void numbersOfAMatrixNeedAUnit() throws IOException {
         write("regions.csv", ",Washington DC,\"Dallas, TX\"\nWashington DC,0,31\n");
         assertThat(refusal("{ roundTrips: regions.csv }"))
-                .startsWith("regions.csv: '0' has no unit; write it into the first cell");
+                .startsWith("regions.csv: '0' has no unit; put the unit in the first cell");
         assertThat(
                         scenario("{ roundTrips: { file: regions.csv, unit: ms } }")
                                 .topology()
@@ -336,10 +331,10 @@ class MeasuredLatencyTest {
                 .hasToString("{Washington DC={Dallas, TX=PT0.031S}}");
         write("regions.csv", "ms,Washington DC,\"Dallas, TX\"\n1,0,31\n");
         assertThat(refusal("{ roundTrips: regions.csv }"))
-                .startsWith("regions.csv: no row begins with the name of a region");
+                .startsWith("regions.csv: no row begins with a region name");
         write("regions.csv", "ms,Tokyo\nTokyo,0\n");
         assertThat(refusal("{ roundTrips: regions.csv }"))
-                .startsWith("regions.csv has no row with the names of regions; those of this");
+                .startsWith("regions.csv has no header row of region names; this scenario's");
     }
 
     @Test

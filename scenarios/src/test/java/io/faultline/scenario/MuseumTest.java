@@ -191,8 +191,8 @@ class MuseumTest {
         assertThat(printed(0, "museum", "verify", "cloudflare-etcd", "--seeds", "1"))
                 .isEqualTo(
                         """
-                        ✓ cloudflare-etcd: never election-livelock fails, and its twin holds
-                        1 incident with 1 seed each: all as told
+                        ✓ cloudflare-etcd: never election-livelock fails, and the fixed version passes
+                        1 incident with 1 seed each: all as described
                         """);
         assertThat(printed(66, "museum", "show", "cloudflare-etc"))
                 .contains("did you mean 'cloudflare-etcd'?");

@@ -237,7 +237,7 @@ class OwnKindsTest {
         var twice = sketch.eventually(HERE + ".HummedEnough(times=2)", "2s");
         assertThat(twice.run().held()).isFalse();
         assertThat(twice.run().result().verdict().exitCode()).isEqualTo(3);
-        assertThat(twice.run().summary()).contains("HummedEnough(", "not at all, due by 12.000s");
+        assertThat(twice.run().summary()).contains("HummedEnough(", "not reached, due by 12.000s");
         var written = new Source("written.yaml", ScenarioWriter.write(twice.scenario()));
         assertThat(new ScenarioParser(Judge.VOCABULARY).parse(written, Map.of()))
                 .isEqualTo(twice.scenario());
@@ -272,7 +272,7 @@ class OwnKindsTest {
                     .isEqualTo(SimTime.of(Duration.ofSeconds(1)));
         }
         assertThatThrownBy(() -> sketch.threshold(HERE + ".Hums{region:eu}", "=0").scenario())
-                .hasMessageContaining("has no tag 'region'; it has during");
+                .hasMessageContaining("has no tag 'region'; its tags are during");
     }
 
     @Test
@@ -317,9 +317,9 @@ class OwnKindsTest {
                 "class: $.Hum, takes: 0ms|takes must be longer than 0",
                 "class: $.Hum, taks: 5ms|unknown key 'taks'; '$.Hum' takes partitions, takes,"
                         + " loudness, sound — did you mean 'takes'?",
-                "class: $.Hum, partitions: [P9]|unknown partition 'P9'",
-                "takes: 5ms|'own' needs 'class'",
-                "class: 5|'class' takes text",
+                "class: $.Hum, partitions: [P9]|unknown shard 'P9'",
+                "takes: 5ms|'own' requires 'class'",
+                "class: 5|'class' must be text",
             })
     void everyMistakeIsSaidWithItsPlace(String own, String complaint) {
         assertThatThrownBy(() -> faulty(own.replace("$", HERE)).scenario())
@@ -335,8 +335,8 @@ class OwnKindsTest {
                 "$.Silent|there is no class '$.Silent'",
                 "$.Loudest|does not implement io.faultline.report.invariant.OwnInvariant",
                 "$.Silence(x=1)|unknown key 'x'",
-                "$.Silence(x|lacks its ')'",
-                "$.Silence(x)|'x' in '$.Silence(x)' is no parameter; write name=value",
+                "$.Silence(x|has no closing ')'",
+                "$.Silence(x)|'x' in '$.Silence(x)' is not a parameter; write name=value",
             })
     void mistakesInTheNamesOfInvariantsAreSaidToo(String invariant, String complaint) {
         assertThatThrownBy(() ->
@@ -351,7 +351,7 @@ class OwnKindsTest {
                         sketch("partitions: [P1]")
                                 .threshold(HERE + ".Loudest", "p99<2s")
                                 .scenario())
-                .hasMessageContaining("names a statistic");
+                .hasMessageContaining("must not name a statistic");
         assertThatThrownBy(() ->
                         sketch("partitions: [P1]").threshold(HERE + ".Silence", "=1").scenario())
                 .hasMessageContaining("OwnLatency or");

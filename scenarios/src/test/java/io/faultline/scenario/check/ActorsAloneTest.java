@@ -88,15 +88,15 @@ class ActorsAloneTest {
             })
     void whatIsAskedOfPartitionsIsRefused(String line) {
         assertThatThrownBy(() -> parse(TEXT + line + "\n"))
-                .hasMessageContaining("is about partitions, and there are none");
+                .hasMessageContaining("requires shards, but the scenario defines none");
     }
 
     @Test
     void partsOfTheProtocolAreRefusedToo() {
         assertThatThrownBy(() -> parse(TEXT.replace("protocol:", "protocol:\n  detector: swim")))
-                .hasMessageContaining("'detector' is about partitions");
+                .hasMessageContaining("'detector' requires shards");
         assertThatThrownBy(() -> parse(TEXT.replace(", nodes: 4", "")))
-                .hasMessageContaining("nodes says how many there are");
+                .hasMessageContaining("nodes must be set if partitions is 0");
     }
 
     @Tag("slow")

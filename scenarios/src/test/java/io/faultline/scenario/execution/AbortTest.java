@@ -141,7 +141,7 @@ class AbortTest {
         assertThat(result.verdict().exitCode()).isEqualTo(4);
         assertThat(judged(result, "suspicion.latency").answer()).isEqualTo(Answer.VIOLATED);
         assertThat(judged(result, "the run was completed").finding())
-                .isEqualTo("it was ended at 6.000s, since this failed: suspicion.latency p99<1s");
+                .isEqualTo("aborted at 6.000s because a threshold failed: suspicion.latency p99<1s");
         for (var open :
                 List.of(
                         "eventually",
@@ -153,7 +153,7 @@ class AbortTest {
                         "no status-changed")) {
             assertThat(judged(result, open).answer()).as(open).isEqualTo(Answer.INCONCLUSIVE);
         }
-        assertThat(judged(result, "never").finding()).startsWith("not decided yet at 6.000s: ");
+        assertThat(judged(result, "never").finding()).startsWith("still undecided at 6.000s: ");
         assertThat(judged(result, "node-crashed").answer()).isEqualTo(Answer.HELD);
         assertThat(judged(result, "faults took effect").answer()).isEqualTo(Answer.HELD);
     }
@@ -172,7 +172,7 @@ class AbortTest {
                 .extracting(Judgement::answer)
                 .doesNotContain(Answer.VIOLATED);
         assertThat(judged(result, "status-changed {partition: P1, to: failed}").finding())
-                .startsWith("not decided yet at ");
+                .startsWith("still undecided at ");
     }
 
     @Test

@@ -13,7 +13,6 @@ class ForkedRunnerTest {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> ForkedRunner.options("Mac OS X"))
                 .withMessageStartingWith(
-                        "faultline: programs run in virtual time on Linux, and not on Mac OS X; run"
-                                + " this in a Linux container: docker run ");
+                        "faultline: programs require Linux, but this is Mac OS X; use a Linux container: docker run ");
     }
 }

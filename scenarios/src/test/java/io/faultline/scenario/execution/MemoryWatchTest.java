@@ -44,7 +44,7 @@ class MemoryWatchTest {
         assertThat(result.at("/verdict").asString()).isEqualTo("inconclusive");
         assertThat(said)
                 .contains("recovery-completed")
-                .containsPattern("memory was full at [0-9.]+s: allow the [0-9]+ GB")
+                .containsPattern("out of memory at [0-9.]+s: allow the [0-9]+ GB")
                 .contains("FAULTLINE_JAVA_OPTS=-Xmx");
         assertThat(folder.resolve("out/report.html")).isNotEmptyFile();
         assertThat(folder.resolve("out/events.ndjson.gz")).isNotEmptyFile();

@@ -65,7 +65,7 @@ class ProgramMemoryTest {
     @Tag("programs")
     void aLogFloodIsInconclusiveAndNamesItsProgram() throws Exception {
         assertThat(run("log"))
-                .containsPattern("culprit has printed .* lines .* FAULTLINE_JAVA_OPTS=-Xmx");
+                .containsPattern("culprit printed .* lines .* FAULTLINE_JAVA_OPTS=-Xmx");
     }
 
     private String run(String behaviour) throws IOException, InterruptedException {

@@ -63,7 +63,7 @@ class BadEndTest {
                 .filteredOn(judgement -> judgement.answer() == Answer.INCONCLUSIVE)
                 .singleElement()
                 .satisfies(judgement ->
-                        assertThat(judgement.finding()).contains("the quorum is lost for good"));
+                        assertThat(judgement.finding()).contains("the quorum is permanently lost"));
         assertThat(result(ONE_DEAD).verdict().exitCode()).isZero();
     }
 
@@ -72,8 +72,7 @@ class BadEndTest {
         var dead = run(ALL_DEAD);
         assertThat(dead.summary().lines().findFirst())
                 .contains(
-                        "INCONCLUSIVE  bad-end: the quorum is lost for good"
-                                + " (quorum-loss{permanent} from 1.000s on)");
+                        "INCONCLUSIVE  bad-end: the quorum is permanently lost (quorum-loss{permanent} since 1.000s)");
         assertThat(json(dead)).contains("\"grave\": [\n    \"quorum-loss{permanent}\"\n  ]");
         var well = run(ONE_DEAD);
         assertThat(well.summary().lines().findFirst()).contains("HELD  bad-end");

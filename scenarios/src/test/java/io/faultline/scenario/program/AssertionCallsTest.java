@@ -249,7 +249,7 @@ class AssertionCallsTest {
 
     @Test
     void aSearchNeedsOneRunInWhichASometimesIsTrue(@TempDir Path place) throws IOException {
-        assertThat(search("sound", 0, place)).contains("6 clean", "3 of 3 satisfied by some run");
+        assertThat(search("sound", 0, place)).contains("6 clean", "3 of 3 satisfied by at least one run");
         assertThat(Files.readString(place.resolve("out/runs.ndjson")))
                 .contains("\"sometimes \\\"even\\\"\":0", "\"sometimes \\\"even\\\"\":1");
     }
@@ -258,6 +258,6 @@ class AssertionCallsTest {
     void aSearchInWhichNoRunReachesAnAssertionIsInconclusive(@TempDir Path place)
             throws IOException {
         assertThat(search("idle", 2, place))
-                .contains("INCONCLUSIVE", "by none: reachable \"open\"");
+                .contains("INCONCLUSIVE", "never satisfied: reachable \"open\"");
     }
 }

@@ -28,18 +28,18 @@ class ClassPathTest {
     @Test
     void aStarWithoutAJarIsRefused() {
         assertThatThrownBy(() -> ClassPath.of(folder + "/*", "--cp"))
-                .hasMessageContaining("there is no jar in that folder");
+                .hasMessageContaining("that directory contains no jars");
         assertThatThrownBy(() -> ClassPath.of(folder + "/nowhere/*", "--cp"))
-                .hasMessageContaining("there is no such folder");
+                .hasMessageContaining("there is no such directory");
     }
 
     @Test
     void whatMayBeMeantIsNamed() throws IOException {
         Files.createDirectory(folder.resolve("classes"));
         assertThatThrownBy(() -> ClassPath.of(folder + "/clases", "--cp"))
-                .hasMessageEndingWith("no such jar or folder — did you mean 'classes'?");
+                .hasMessageEndingWith("no such jar or directory — did you mean 'classes'?");
         assertThatThrownBy(() -> ClassPath.of(folder + "/clases/*", "--cp"))
-                .hasMessageEndingWith("no such folder — did you mean 'classes'?");
+                .hasMessageEndingWith("no such directory — did you mean 'classes'?");
     }
 
     @Test
@@ -48,11 +48,11 @@ class ClassPathTest {
         Files.createDirectories(folder.resolve("part/target"));
         Files.createFile(folder.resolve("part/pom.xml"));
         assertThatThrownBy(() -> ClassPath.of(folder + "/build/install/shop/lib/*", "--cp"))
-                .hasMessageEndingWith("no such folder — './gradlew installDist' makes it");
+                .hasMessageEndingWith("no such directory — build it with './gradlew installDist'");
         assertThatThrownBy(() -> ClassPath.of(folder + "/part/target/shop.jar", "--cp"))
-                .hasMessageEndingWith("no such jar or folder — 'mvn package' makes it");
+                .hasMessageEndingWith("no such jar or directory — build it with 'mvn package'");
         Files.createDirectories(folder.resolve("build/install/shop/lib"));
         assertThatThrownBy(() -> ClassPath.of(folder + "/build/install/shoop/lib/*", "--cp"))
-                .hasMessageEndingWith("no such folder — did you mean 'shop'?");
+                .hasMessageEndingWith("no such directory — did you mean 'shop'?");
     }
 }

@@ -66,7 +66,7 @@ class WorkerPoolTest {
         var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
         assertThatThrownBy(() -> jvms.run(new Fatal(3), simulations::add, _ -> true, _ -> false))
                 .isInstanceOf(LostJvmException.class)
-                .hasMessageContainingAll("has ended with exit code 3", "a last line");
+                .hasMessageContainingAll("exited with code 3", "a last line");
         assertThat(simulations).hasSize(1);
         simulations.getFirst().interrupt(); // It is over, so nothing is to be done.
     }
