@@ -4,7 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.goal.AllHealthy;
+import io.faultline.report.course.Health;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
@@ -73,7 +73,7 @@ public record Slow() implements Diagnosis {
     }
 
     private static Optional<SimTime> reachedAt(Trace trace, Collection<PartitionId> ailing) {
-        return AllHealthy.reach(trace, partition -> !ailing.contains(partition)).since();
+        return Health.since(trace, partition -> !ailing.contains(partition));
     }
 
     /// Whether the system is only well for the moment: in a livelock, or if a partition that flaps
