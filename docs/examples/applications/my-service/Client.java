@@ -36,7 +36,7 @@ class Client {
                 }
                 lines.add(line);
             }
-            throw new IOException("the answer is not whole");
+            throw new IOException("incomplete response");
         }
     }
 }

@@ -65,11 +65,11 @@ class CalibrateCommandTest {
         assertThat(calibrate("a_ms,b_ms\n20000,21000\n25000,26000\n").err())
                 .contains("has 2 columns; choose one, as in --column 'b_ms'");
         assertThat(calibrate(times("took", 20_000, 700)).err())
-                .contains("'20000' has no unit; name the column latency_ms, or say --unit ms");
+                .contains("'20000' has no unit; name the column latency_ms, or pass --unit ms");
         assertThat(calibrate(times("took", 20_000, 700), "--unit", "ms").code()).isZero();
         assertThat(calibrate("took\n0.36\n0.4\n0.45\n", "--unit", "min").out())
                 .contains("24.000s")
-                .contains("So few measured times tell only large differences.");
+                .contains("With this few measurements, only large differences can be detected.");
     }
 
     /// The scenario has a time-out of its own, and another one would explain the times.
@@ -81,14 +81,14 @@ class CalibrateCommandTest {
                         "--set",
                         "protocol.preset.ttl=60");
         assertThat(answer.code()).isEqualTo(Exit.MISSED);
-        assertThat(answer.out()).containsPattern("--set protocol.preset.ttl=\\S+  \\(today 1m;");
+        assertThat(answer.out()).containsPattern("--set protocol.preset.ttl=\\S+  \\(currently 1m;");
     }
 
     @Test
     void oneMeasuredTimeIsTooFew() throws IOException {
         var answer = calibrate("seconds\n25\n");
         assertThat(answer.code()).isEqualTo(64);
-        assertThat(answer.err()).contains("times.csv has 1 time; measure at least 2");
+        assertThat(answer.err()).contains("times.csv has 1 sample; a comparison of distributions needs at least 2");
     }
 
     @Test
@@ -96,6 +96,6 @@ class CalibrateCommandTest {
         var file = Files.writeString(folder.resolve("two.csv"), "seconds\n25\n26\n");
         var answer = Cli.run("calibrate", scenario.toString(), "--measured=" + file, "--runs=1");
         assertThat(answer.code()).isEqualTo(Exit.NOTHING);
-        assertThat(answer.out()).contains("1 run gave only one", "raise --runs");
+        assertThat(answer.out()).contains("1 run produced only one", "increase --runs");
     }
 }

@@ -76,8 +76,8 @@ class CampaignCommandsTest {
     @Test
     void allRunsOfASearchAreMadeTwiceIfThatIsAskedFor() {
         var all = recheck("100%");
-        assertThat(all.out()).contains("20 runs were made twice, and none differed");
-        assertThat(recheck("0%").out()).contains("0 runs were made twice");
+        assertThat(all.out()).contains("20 runs rerun, none diverged");
+        assertThat(recheck("0%").out()).contains("0 runs rerun");
         assertThat(recheck("5").code()).isEqualTo(Exit.USAGE);
     }
 
@@ -109,7 +109,7 @@ class CampaignCommandsTest {
     @Test
     void aBudgetEndsASearchWithoutSeeds() {
         var search = Cli.run("search", file, "--budget", "300ms", "--out", out("budget"));
-        assertThat(search.out()).contains("seeds          1..").contains("budget was used up");
+        assertThat(search.out()).contains("seeds          1..").contains("budget was exhausted");
     }
 
     @Test
@@ -151,14 +151,14 @@ class CampaignCommandsTest {
                         "never",
                         "--out",
                         out("never"));
-        assertThat(never.out()).contains("100 counted: all seeds were run");
+        assertThat(never.out()).contains("(100 counted): all seeds were run");
     }
 
     @Test
     void aSearchEndsWhenSoManySeedsBroughtNothingNew() {
         var soon = untilStable("5");
         var later = untilStable("50");
-        assertThat(soon.out()).contains("the requested number of seeds brought nothing new");
+        assertThat(soon.out()).contains("the requested number of seeds found nothing new");
         assertThat(counted(soon)).isGreaterThanOrEqualTo(5).isLessThan(counted(later));
         assertThat(counted(later)).isBetween(50, 500);
     }
@@ -187,7 +187,7 @@ class CampaignCommandsTest {
     }
 
     private static int counted(Cli search) {
-        return Integer.parseInt(search.out().replaceAll("(?s).* of which (\\d+) counted.*", "$1"));
+        return Integer.parseInt(search.out().replaceAll("(?s).* \\((\\d+) counted.*", "$1"));
     }
 
     /// Nothing is run again, and the order of the shards does not matter.
@@ -200,7 +200,7 @@ class CampaignCommandsTest {
                     Cli.run(
                             "search", file, "--seeds", "1..50", "--shard", shard, "--out",
                             out(name));
-            assertThat(run.out()).contains("1..50, part " + shard.charAt(0) + " of 3, of which 1");
+            assertThat(run.out()).contains("1..50, part " + shard.charAt(0) + " of 3 (1");
         }
         var merged =
                 Cli.run(
@@ -239,7 +239,7 @@ class CampaignCommandsTest {
                                         "--out",
                                         out("other"))
                                 .err())
-                .contains("is another one");
+                .contains("has different settings");
         assertThat(
                         Cli.run(
                                         "search",
@@ -251,7 +251,7 @@ class CampaignCommandsTest {
                                         "--out",
                                         out("whole"))
                                 .err())
-                .contains("which is where the results go");
+                .contains("must not name the output directory");
         assertThat(Files.readAllLines(folder.resolve("whole/runs.ndjson"))).hasSize(50);
     }
 
@@ -266,7 +266,7 @@ class CampaignCommandsTest {
         Files.write(folder.resolve("cut/runs.ndjson"), runs.subList(0, 4));
         var again = Cli.run(with(arguments, "1", "--out", out("cut")));
         assertThat(again.code()).isEqualTo(64);
-        assertThat(again.err()).contains("the runs of a sweep").contains("--resume " + out("cut"));
+        assertThat(again.err()).contains("contains an unfinished sweep").contains("--resume " + out("cut"));
         assertThat(Cli.run(with(arguments, "1", "--resume", out("cut"))).code()).isZero();
         for (var name : List.of("sweep.json", "sweep.html", "cells.csv", "runs.csv")) {
             assertThat(folder.resolve("cut").resolve(name))
@@ -274,7 +274,7 @@ class CampaignCommandsTest {
         }
         var other = Cli.run("sweep", file, "--vary", "suspect=1s,3s", "--resume", out("cut"));
         assertThat(other.code()).isEqualTo(64);
-        assertThat(other.err()).contains("is another one: see line 2 of plan.ndjson");
+        assertThat(other.err()).contains("has different settings: see line 2 of plan.ndjson");
     }
 
     /// More shards than seeds: a cell is spread over several of them.
@@ -287,7 +287,7 @@ class CampaignCommandsTest {
             assertThat(run.code()).isZero();
             assertThat(run.out())
                     .startsWith(
-                            "lossy, %s with the seeds 1..3, part %d of 4\n"
+                            "lossy, %s with seeds 1..3, part %d of 4\n"
                                     .formatted(shard == 1 ? "3 runs" : "2 runs", shard));
         }
         var merged =
@@ -330,7 +330,7 @@ class CampaignCommandsTest {
                         "--out",
                         out("none"));
         assertThat(run.code()).isZero();
-        assertThat(run.out()).startsWith("lossy, 0 runs with the seeds 1, part 3 of 3");
+        assertThat(run.out()).startsWith("lossy, 0 runs with seeds 1, part 3 of 3");
         assertThat(run.err()).doesNotContain("faultline:");
     }
 
@@ -348,10 +348,10 @@ class CampaignCommandsTest {
                                 "--master",
                                 "7"));
         assertThat(lost.code()).isEqualTo(Exit.INTERRUPTED);
-        assertThat(lost.out()).contains("7 counted: it was interrupted");
+        assertThat(lost.out()).contains("(7 counted): interrupted");
         assertThat(lost.err())
                 .contains("faultline: the cluster is on fire")
-                .contains("go on with --resume " + out("lost"));
+                .contains("continue with --resume " + out("lost"));
         Cli.run(with(search, "--resume", out("lost")));
         Cli.run(with(search, "--out", out("whole")));
         assertThat(folder.resolve("lost/summary.json"))
@@ -367,7 +367,7 @@ class CampaignCommandsTest {
         assertThat(wrong.code()).isEqualTo(Exit.USAGE);
         assertThat(folder.resolve("one/summary.json")).exists();
         var jobs = Cli.run(with(search, "--engine", "short-lived", "--master", "1", "--jobs", "2"));
-        assertThat(jobs.err()).contains("--jobs is about this machine");
+        assertThat(jobs.err()).contains("--jobs applies only to local runs");
     }
 
     private static String[] with(List<String> arguments, String... further) {
@@ -393,9 +393,9 @@ class CampaignCommandsTest {
                         out("part"));
         assertThat(other.code()).isEqualTo(64);
         assertThat(other.err())
-                .contains("'parameter suspect was 1600ms' there, 'parameter suspect was 4s' here");
+                .contains("stored 'parameter suspect was 1600ms', requested 'parameter suspect was 4s'");
         var elsewhere = Cli.run("search", "three-regions", "--seeds", "1", "--resume", out("part"));
-        assertThat(elsewhere.err()).contains("'name: lossy' there, 'name: three-regions' here");
+        assertThat(elsewhere.err()).contains("stored 'name: lossy', requested 'name: three-regions'");
     }
 
     @Test
@@ -413,7 +413,7 @@ class CampaignCommandsTest {
         Cli.run("search", file, "--seeds", "1..3", "--out", out("search"));
         var run = Cli.run("run", file, "--out", out("search"));
         assertThat(run.code()).isEqualTo(Exit.USAGE);
-        assertThat(run.err()).contains("has the runs of a campaign");
+        assertThat(run.err()).contains("contains the runs of a search, sweep or tuning");
         Cli.run("run", file, "--out", out("run"));
         var resolved = folder.resolve("run/scenario.resolved.yaml");
         var before = Files.readString(resolved);
@@ -428,7 +428,7 @@ class CampaignCommandsTest {
                         "--out",
                         out("run"));
         assertThat(search.code()).isEqualTo(Exit.USAGE);
-        assertThat(search.err()).contains("has the results of a run");
+        assertThat(search.err()).contains("contains the results of a single run");
         assertThat(resolved).hasContent(before);
     }
 
@@ -452,7 +452,7 @@ class CampaignCommandsTest {
         assertThat(search.code()).isEqualTo(1);
         var seed = search.out().replaceAll("(?s).*reproduce: .* --seed (\\d+)\\R.*", "$1");
         assertThat(search.out())
-                .containsPattern("needed:    1 of 2 faults, [12] of 4 partitions, .* of 20.000s\n")
+                .containsPattern("needed:    1 of 2 faults, [12] of 4 shards, .* of 20.000s\n")
                 .contains("shrunk:    shrunk/seed-" + seed + "/shrunk.yaml");
         var shrunk = folder.resolve("search/shrunk/seed-" + seed + "/shrunk.yaml");
         var again = Cli.run("search", shrunk.toString(), "--seeds", seed, "--out", out("again"));
@@ -489,7 +489,7 @@ class CampaignCommandsTest {
                         "--out",
                         out("search"));
         assertThat(search.code()).isEqualTo(1);
-        assertThat(search.out()).doesNotContainPattern("needed:.*(?<!all was tried)\n");
+        assertThat(search.out()).doesNotContainPattern("needed:.*(?<!may not be minimal)\n");
     }
 
     /// What was drawn is written as ordinary faults, and goes the same way from there.
@@ -533,7 +533,7 @@ class CampaignCommandsTest {
         assertThat(replay.code()).isEqualTo(run.code());
         assertThat(replay.out())
                 .startsWith("lossy, seed 3\n")
-                .contains("10.000s  faults        fault 1 begins: crash of P3")
+                .contains("10.000s  faults        fault 1 begins: crash on P3")
                 .doesNotContain("2.000s")
                 .contains(", as recorded");
         var result = folder.resolve("run/result.json");
@@ -543,7 +543,7 @@ class CampaignCommandsTest {
         Files.writeString(result, forged);
         var differs = Cli.run("replay", out("run"));
         assertThat(differs.code()).isEqualTo(5);
-        assertThat(differs.err()).contains("went differently");
+        assertThat(differs.err()).contains("the rerun diverged");
     }
 
     @Test
@@ -661,7 +661,7 @@ class CampaignCommandsTest {
     void aSweepVariesNoSeedsAndNeedsAsManyAsItHas() {
         var varied = Cli.run("sweep", file, "--vary", "seed=1,2", "--out", out("sweep"));
         assertThat(varied.code()).isEqualTo(Exit.USAGE);
-        assertThat(varied.err()).contains("the seed is not varied");
+        assertThat(varied.err()).contains("the seed cannot be varied");
         var last =
                 Cli.run(
                         "sweep",
@@ -673,7 +673,7 @@ class CampaignCommandsTest {
                         "--out",
                         out("sweep"));
         assertThat(last.code()).isEqualTo(Exit.USAGE);
-        assertThat(last.err()).contains("there are not 10 seeds from 9223372036854775807 on");
+        assertThat(last.err()).contains("10 seeds starting at 9223372036854775807 would exceed");
         assertThat(folder.resolve("sweep")).doesNotExist();
     }
 
@@ -727,7 +727,7 @@ class CampaignCommandsTest {
         var sweep = sweep("constrained", "suspect >= 3 * protocol.detector.heartbeat");
         assertThat(sweep.code()).isZero();
         assertThat(sweep.out())
-                .contains("2 of 6 cells do not meet the constraints and are left out\n")
+                .contains("2 of 6 cells do not meet the constraints and are excluded\n")
                 .doesNotContain("heartbeat=1s suspect=2s");
         assertThat(Files.readString(folder.resolve("constrained/sweep.json")))
                 .contains("\"leftOut\": 2");
@@ -747,10 +747,10 @@ class CampaignCommandsTest {
         assertThat(typo.err()).contains("column 1: ", "did you mean 'suspect'?", "  ^");
         var mixed = sweep("mixed", "suspect >= 3");
         assertThat(mixed.code()).isEqualTo(64);
-        assertThat(mixed.err()).contains("these cannot be compared: a time and a number");
+        assertThat(mixed.err()).contains("cannot compare a duration with a number");
         var nothing = sweep("nothing", "suspect > 10s");
         assertThat(nothing.code()).isEqualTo(64);
-        assertThat(nothing.err()).contains("no cell is left: none of 6 meets the constraints");
+        assertThat(nothing.err()).contains("no cells to run: the constraints exclude all 6");
     }
 
     private Cli sweep(String out, String... constraints) {
@@ -821,7 +821,7 @@ class CampaignCommandsTest {
         try (var loader = new URLClassLoader(urls, getClass().getClassLoader())) {
             var made = loader.loadClass("LossySeed1Test").getDeclaredConstructor();
             made.setAccessible(true);
-            var method = made.getDeclaringClass().getDeclaredMethod("theSameGoesWrong");
+            var method = made.getDeclaringClass().getDeclaredMethod("reproducesTheFailure");
             method.setAccessible(true);
             method.invoke(made.newInstance());
         }
@@ -831,7 +831,7 @@ class CampaignCommandsTest {
     void aRunInWhichNothingGoesWrongIsNotShrunk() {
         var shrink = Cli.run("shrink", file, "--set", "suspect=4s", "--out", out("shrunk"));
         assertThat(shrink.code()).isEqualTo(2);
-        assertThat(shrink.err()).contains("there is no violation in ./faultline run");
+        assertThat(shrink.err()).contains("nothing to shrink: no violation in ./faultline run");
         assertThat(folder.resolve("shrunk")).doesNotExist();
     }
 
@@ -841,20 +841,20 @@ class CampaignCommandsTest {
             textBlock =
                     """
                     search three-regions                           | 64 | --seeds 1..1000
-                    search three-regions --seeds x                 | 64 | a seed is a whole number
-                    search three-regions --seeds 1 --stop-on often | 64 | --stop-on takes
+                    search three-regions --seeds x                 | 64 | a seed must be a 64-bit integer
+                    search three-regions --seeds 1 --stop-on often | 64 | --stop-on must be
                     search three-regions --seeds 1 --jobs 0        | 64 | --jobs
                     search three-regions --seeds 1 --until-stable 0| 64 | --until-stable
                     search three-regions --budget ten              | 64 | ten
-                    search three-regions --seeds 1 --resume no/dir | 64 | there is no search
-                    search three-regions --seeds 1 --shard 5/4     | 64 | --shard takes I/N
+                    search three-regions --seeds 1 --resume no/dir | 64 | no search found
+                    search three-regions --seeds 1 --shard 5/4     | 64 | --shard must be I/N
                     search three-regions --sedes 1                 | 64 | --seeds
-                    search three-regions --seeds 1 --engine spork  | 64 | --engine takes embedded or spark
+                    search three-regions --seeds 1 --engine spork  | 64 | --engine must be embedded or spark
                     search three-regions --seeds 1 --engine spark  | 64 | ./mvnw -Pspark package
-                    search three-regions --seeds 1 --master local  | 64 | use it with --engine spark
+                    search three-regions --seeds 1 --master local  | 64 | --master requires --engine spark
                     sweep three-regions                            | 64 | --vary
                     sweep three-regions --vary suspect             | 64 | path=lo..hi:n
-                    sweep three-regions --vary a=1 --vary a=2      | 64 | varied once
+                    sweep three-regions --vary a=1 --vary a=2      | 64 | varied only once
                     sweep three-regions --vary suspect=2s --repeat 0 | 64 | --repeat
                     replay thre-regions                            | 66 | did you mean
                     """)

@@ -101,8 +101,8 @@ class CommandLineTest {
                     runn three-regions             | 64 | run
                     run                            | 64 | SCENARIO
                     run three-regions --sed 3      | 64 | --seed
-                    run three-regions --seed many  | 64 | a seed is a whole number of 64 bits
-                    ''                             | 64 | a command is missing
+                    run three-regions --seed many  | 64 | a seed must be a 64-bit integer
+                    ''                             | 64 | missing command
                     scenario                       | 64 | list, show or schema
                     check three-regions --set x=1  | 65 | --set
                     """)
@@ -227,7 +227,7 @@ class CommandLineTest {
                         "--out",
                         folder.toString());
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.out()).contains("the budget of events was used up");
+        assertThat(run.out()).contains("event limit reached");
     }
 
     @Test

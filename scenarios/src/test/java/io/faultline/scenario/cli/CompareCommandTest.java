@@ -93,8 +93,8 @@ class CompareCommandTest {
         assertThat(compared.err()).isEmpty();
         assertThat(compared.out())
                 .startsWith("REGRESSION  lossy: ")
-                .contains(" of all runs fail, and ")
-                .contains("40 pairs of runs, each with one seed: seeds 1..40")
+                .contains(" of runs fail, previously ")
+                .contains("40 pairs of runs, paired by seed: seeds 1..40")
                 .contains("360 runs of " + path("base"))
                 .contains("protocol.detector.suspect: 1600ms, was 4s")
                 .contains("× violated (safety): never suspicion-withdrawn")
@@ -102,7 +102,7 @@ class CompareCommandTest {
         assertThat(compared.code()).isEqualTo(4);
         assertThat(compare("base", "slow").out())
                 .startsWith("DIFFERENT  lossy: ")
-                .containsPattern("^.* did before; violated → held in \\d+ runs\n");
+                .containsPattern("^.* previously \\d+ %; violated → held in \\d+ runs\n");
         assertThat(compare("base", "slow").code()).isZero();
     }
 
@@ -112,7 +112,7 @@ class CompareCommandTest {
         compare("well", "ill", "--page", page.toString());
 
         assertThat(Files.readString(page))
-                .contains("Regression</span> lossy", "What differs first", "#2-event-")
+                .contains("Regression</span> lossy", "First divergence", "#2-event-")
                 .contains("id=\"run-data-1\"", "id=\"run-data-2\"")
                 .contains("<td><code>protocol.detector.suspect</code></td>");
         compare("slow", "base", "--page", page.toString());
@@ -122,7 +122,7 @@ class CompareCommandTest {
     @Test
     void whatWentAsBeforeIsIdentical() {
         var compared = compare("base", "base");
-        assertThat(compared.out()).startsWith("IDENTICAL  lossy: 400 runs went as before");
+        assertThat(compared.out()).startsWith("IDENTICAL  lossy: 400 runs unchanged");
         assertThat(compared.code()).isZero();
     }
 
@@ -167,7 +167,7 @@ class CompareCommandTest {
         var better = compare("ill", "well");
         assertThat(better.out())
                 .startsWith("DIFFERENT  lossy: violated → held\n")
-                .contains("measured, may be chance");
+                .contains("measured, may be noise");
         assertThat(better.code()).isZero();
     }
 
@@ -180,8 +180,7 @@ class CompareCommandTest {
         run("run DIR/lenient.yaml --seed " + failing() + " --out DIR/lenient");
         assertThat(compare("ill", "lenient").out())
                 .startsWith(
-                        "DIFFERENT  lossy: violated → held, though all went as before, event by"
-                                + " event\n");
+                        "DIFFERENT  lossy: violated → held, although the events are identical\n");
     }
 
     /// Four runs are too few to rule out chance, but not to say what became of them.
@@ -196,8 +195,7 @@ class CompareCommandTest {
         Files.write(folder.resolve("red.ndjson"), red);
         assertThat(compare("red.ndjson", "slow").out())
                 .startsWith(
-                        "NO DIFFERENCE SHOWN  lossy: violated → held in 4 runs; no difference can"
-                                + " be shown with 4 pairs of runs");
+                        "NO DIFFERENCE SHOWN  lossy: violated → held in 4 runs; no significant difference with 4 pairs of runs");
     }
 
     @Test
@@ -205,7 +203,7 @@ class CompareCommandTest {
         var compared = compare("sweep", "other");
         assertThat(compared.out())
                 .startsWith("DIFFERENT  lossy: ")
-                .contains("12 pairs of runs, each with one seed")
+                .contains("12 pairs of runs, paired by seed")
                 .contains("suspect=1600ms")
                 .contains("protocol.detector.failure: 6s, was 5s")
                 .containsPattern("detection.latency mean +\\S+ +\\S+ +\\+1");
@@ -217,12 +215,12 @@ class CompareCommandTest {
         assertThat(compare("base", "slow", "--fail-if", "new.signatures > 0").code()).isZero();
         var slower = compare("base", "slow", "--fail-if", "suspicion.latency p95 > +10%");
         assertThat(slower.out())
-                .startsWith("REGRESSION  lossy: suspicion.latency p95 has grown from ")
+                .startsWith("REGRESSION  lossy: suspicion.latency p95 rose from ")
                 .containsPattern("^.*; violated → held in \\d+ runs\n")
-                .contains("suspicion.latency p95 > +10%: a regression");
+                .contains("suspicion.latency p95 > +10%: regression");
         assertThat(slower.code()).isEqualTo(4);
         var open = compare("ill", "well", "--fail-if", "suspicion.latency p99 > +10%");
-        assertThat(open.out()).contains("may be chance; compare more seeds");
+        assertThat(open.out()).contains("not significant; compare more seeds");
         assertThat(open.code()).isEqualTo(2);
     }
 
@@ -257,7 +255,7 @@ class CompareCommandTest {
         var results = RELEASED.resolve(name).toString();
         var compared = Cli.run("compare", results, results);
         assertThat(compared.err()).isEmpty();
-        assertThat(compared.out()).startsWith("IDENTICAL").contains("settings      the same");
+        assertThat(compared.out()).startsWith("IDENTICAL").contains("settings      identical");
     }
 
     @ParameterizedTest
@@ -266,12 +264,12 @@ class CompareCommandTest {
             textBlock =
                     """
                     compare DIR/base                       | 64 | Missing required parameter: 'NEW'
-                    compare DIR/base DIR/nothing           | 66 | DIR/nothing: there is no such file or folder
-                    compare DIR/base DIR/lossy.yaml        | 65 | DIR/lossy.yaml is damaged: it is no JSON object
+                    compare DIR/base DIR/nothing           | 66 | DIR/nothing: no such file or directory
+                    compare DIR/base DIR/lossy.yaml        | 65 | DIR/lossy.yaml is corrupt: not a JSON object
                     compare DIR/base DIR/ill               | 64 | compare two runs, two searches or two sweeps
-                    compare DIR/base DIR/slow --fail-if x  | 64 | cannot read 'x'
-                    compare DIR/base DIR/slow --figure x   | 64 | has a figure 'x'; there are failing.runs, and
-                    compare DIR/base DIR/slow --figure detection.latency | 64 | say which statistic of them, as in 'detection.latency mean'
+                    compare DIR/base DIR/slow --fail-if x  | 64 | and a change, as in 'detection.latency p99 > +10%'; got 'x'
+                    compare DIR/base DIR/slow --figure x   | 64 | has the metric 'x'; available: failing.runs, alerts
+                    compare DIR/base DIR/slow --figure detection.latency | 64 | you must name a statistic, as in 'detection.latency mean'
                     """)
     void mistakesGetASentenceAndTheirExitCode(String line, int code, String sentence) {
         var mistake = run(line);

@@ -83,11 +83,11 @@ class DeterminismTest {
         assertThat(check.out())
                 .startsWith("mutant, seed 1: different\n")
                 .containsPattern(
-                        "first divergent event: number \\d+ from 0\n"
+                        "first divergent event: index \\d+\n"
                                 + "  first   5\\.250s  n\\d+  crash\\(.*\n"
                                 + "  second  5\\.250s  n\\d+  crash\\(.*\n")
                 .containsPattern(
-                        "first divergent observation: number \\d+ from 0\n"
+                        "first divergent observation: index \\d+\n"
                                 + "  first   5\\.250s  n\\d+ "
                                 + " (FaultTookEffect|NodeCrashed|PartitionDown).*\n"
                                 + "  second  5\\.250s  n\\d+  .*\n");
@@ -100,7 +100,7 @@ class DeterminismTest {
         assertThat(check.code()).as(check.err()).isEqualTo(5);
         assertThat(check.out())
                 .containsPattern(
-                        "first divergent event: number \\d+ from 0\n"
+                        "first divergent event: index \\d+\n"
                                 + "  first   5\\.50[12]\\d*s  .*\n"
                                 + "  second  5\\.50[12]\\d*s  .*\n");
     }
@@ -117,7 +117,7 @@ class DeterminismTest {
                         "--out",
                         folder.resolve("search").toString());
         assertThat(search.code()).as(search.err()).isEqualTo(5);
-        assertThat(search.out()).contains(" × not repeatable").contains("a second time");
+        assertThat(search.out()).contains(" × not repeatable").contains("the rerun diverged");
     }
 
     private Cli check(Class<?> fault) throws IOException {

@@ -38,17 +38,17 @@ class EstimateCommandTest {
         assertThat(found.code()).isZero();
         assertThat(found.out())
                 .startsWith("nine-lives: 2-down in ")
-                .contains("(confidence 95 %)", "1 down       reached by 30 of 30 runs");
+                .contains("(95 % confidence)", "1 down       reached by 30 of 30 runs");
         assertThat(found.err()).isEqualTo("results: " + folder.resolve("estimate.html") + "\n");
         assertThat(folder.resolve("estimate.html"))
                 .content()
-                .contains("of the runs of nine-lives have 2-down", "at 95 % confidence")
+                .contains("of the runs of nine-lives reach 2-down", "at 95 % confidence")
                 .doesNotContain("http-equiv=\"refresh\"");
     }
 
     @Test
     void nobodyKnowsHowSureOneRepetitionIs() {
-        assertThat(estimate("2-down", 1).out()).contains("needs more than --repeat 1");
+        assertThat(estimate("2-down", 1).out()).contains("needs --repeat 2 or more");
     }
 
     @Test
@@ -77,7 +77,7 @@ class EstimateCommandTest {
     void whatWasNotSeenIsInconclusive() {
         var found = estimate("9-down", 2);
         assertThat(found.code()).isEqualTo(2);
-        assertThat(found.out()).contains("9-down was not seen in", "make more with --runs");
+        assertThat(found.out()).contains("9-down did not occur in", "increase --runs");
     }
 
     /// One of nine crashes at a fixed time, so two are never down.
@@ -101,17 +101,17 @@ class EstimateCommandTest {
                             "--event=" + event,
                             "--runs=5",
                             "--out=" + folder);
-            assertThat(found.out()).contains("20 runs with other seeds were the same");
+            assertThat(found.out()).contains("20 runs with other seeds were identical");
         }
-        assertThat(estimate("9-down", 2).out()).doesNotContain("were the same");
+        assertThat(estimate("9-down", 2).out()).doesNotContain("were identical");
     }
 
     @Test
     void mistakesAreNamed() {
         assertThat(estimate("doom", 2).code()).isEqualTo(64);
         assertThat(estimate("doom", 2).err()).contains("unknown event 'doom'; known: quorum-loss");
-        assertThat(estimate("2-down", 0).err()).contains("--repeat are 1 or more");
+        assertThat(estimate("2-down", 0).err()).contains("--repeat must be at least 1");
         assertThat(estimate("2-down", 2, "--set=limits.events=10").err())
-                .contains("allow more with limits.events");
+                .contains("raise limits.events");
     }
 }

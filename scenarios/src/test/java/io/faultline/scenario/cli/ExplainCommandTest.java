@@ -52,17 +52,17 @@ class ExplainCommandTest {
         assertThat(explain.out())
                 .startsWith("crash, seed 1: never partition-failed\n")
                 .containsSubsequence(
-                        "What led to it\n",
-                        "2.000s  fault 0 begins: crash of P3\n",
+                        "Causal chain\n",
+                        "2.000s  fault 0 begins: crash on P3\n",
                         "6.600s  P3 suspected → failed: heartbeat miss\n",
-                        "What caused what\n",
-                        "2.000s  fault 0 begins: crash of P3\n",
+                        "Causes and effects\n",
+                        "2.000s  fault 0 begins: crash on P3\n",
                         "└─ 6.600s  P3 is declared failed\n",
                         "   └─ 6.600s  never partition-failed\n",
                         "without fault 0: ",
-                        "How likely the same end was, with other random numbers from a time on\n",
+                        "Point of no return: reruns with different random numbers from a given time\n",
                         "3 / 3",
-                        "the share does not rise",
+                        "the fraction does not rise",
                         "reproduce: ./faultline run ");
         var results = folder.resolve("explained");
         assertThat(Files.readString(results.resolve("explain.txt"))).isEqualTo(explain.out());
@@ -72,7 +72,7 @@ class ExplainCommandTest {
         var page = Files.readString(results.resolve("explain.html"));
         assertThat(page)
                 .startsWith("<!DOCTYPE html>")
-                .contains("fault 0 begins: crash of P3", "<svg class=\"figure\"");
+                .contains("fault 0 begins: crash on P3", "<svg class=\"figure\"");
     }
 
     @Test
@@ -85,7 +85,7 @@ class ExplainCommandTest {
         }
         assertThat(explain.out())
                 .contains("\"explained\": \"never partition-failed\"")
-                .contains("\"text\": \"fault 0 begins: crash of P3\"")
+                .contains("\"text\": \"fault 0 begins: crash on P3\"")
                 .contains("\"reproduction\": 0.0")
                 .contains("\"noReturn\"");
         assertThat(Files.readString(folder.resolve("json/explain.json"))).isEqualTo(explain.out());
@@ -94,23 +94,23 @@ class ExplainCommandTest {
     @Test
     void partsAreChosenByTheirOptions() {
         var one = Cli.run("explain", file, "--counterfactual", "--out", out("one"));
-        assertThat(one.out()).contains("What caused what").doesNotContain("How likely");
+        assertThat(one.out()).contains("Causes and effects").doesNotContain("Point of no return");
         var other = Cli.run("explain", file, "--no-return", "--rolls", "2", "--out", out("other"));
-        assertThat(other.out()).contains("How likely").doesNotContain("What caused what");
+        assertThat(other.out()).contains("Point of no return").doesNotContain("Causes and effects");
     }
 
     @Test
     void theChainHasAsManyLinesAsAreAskedFor() {
         var explain =
                 Cli.run("explain", file, "--counterfactual", "--lines", "5", "--out", out("l"));
-        assertThat(explain.out()).contains("lines left out");
+        assertThat(explain.out()).contains("lines omitted");
     }
 
     @Test
     void aWindowSaysWhatCountsAsTheSame() {
         var explain =
                 Cli.run("explain", file, "--counterfactual", "--window", "3s", "--out", out("w"));
-        assertThat(explain.out()).contains("a failure recurs if it does within 3.000s");
+        assertThat(explain.out()).contains("failures match across runs if within 3.000s");
     }
 
     @Test
@@ -118,18 +118,18 @@ class ExplainCommandTest {
         var explain = Cli.run("explain", file, "--budget", "1ns", "--out", out("b"));
         assertThat(explain.code()).isZero();
         assertThat(explain.out())
-                .contains("the time was over before all was tried")
-                .contains("there was no time to look from a single instant")
-                .contains("  (there was no time to see without what it does not happen)")
+                .contains("the time budget ran out before the analysis was complete")
+                .contains("the time budget ran out before any point in time was tested")
+                .contains("  (cause unknown: the time budget ran out)")
                 .doesNotContain("without any fault or action")
-                .doesNotContain("the share does not rise");
+                .doesNotContain("the fraction does not rise");
     }
 
     @Test
     void aRunThatIsFineHasNothingToExplain() {
         var explain = Cli.run("explain", file, "--set", "failure=19s", "--out", out("fine"));
         assertThat(explain.code()).isEqualTo(2);
-        assertThat(explain.err()).contains("there is no violation in ./faultline run");
+        assertThat(explain.err()).contains("nothing to explain: no violation in ./faultline run");
         assertThat(explain.out()).isEmpty();
     }
 
@@ -145,7 +145,7 @@ class ExplainCommandTest {
                         .replaceFirst("(\"fingerprint\": \")[0-9a-f]{4}", "$1----"));
         var differs = Cli.run("explain", out("run"), "--out", out("differs"));
         assertThat(differs.code()).isEqualTo(5);
-        assertThat(differs.err()).contains("went differently");
+        assertThat(differs.err()).contains("the rerun diverged");
     }
 
     @Test
@@ -157,10 +157,10 @@ class ExplainCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--rolls 0, --rolls is 1 or more",
-        "--lines 4, --lines is 5 or more",
-        "--window 0s, --window is more than 0",
-        "--jobs 0, --jobs is 1 or more",
+        "--rolls 0, --rolls must be at least 1",
+        "--lines 4, --lines must be at least 5",
+        "--window 0s, --window must be greater than 0",
+        "--jobs 0, --jobs must be at least 1",
         "--budget soon, soon"
     })
     void mistakesGetASentence(String option, String sentence) {

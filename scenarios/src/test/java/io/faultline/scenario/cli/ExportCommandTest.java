@@ -208,11 +208,11 @@ class ExportCommandTest {
                     """
                     export DIR/run                               | 64 | Missing required option: '--format
                     export DIR/run --format svg                  | 64 | --format
-                    export DIR/nothing --format csv              | 66 | DIR/nothing: there is no such file or folder
-                    export DIR/search --format perfetto          | 66 | a timeline is that of one run
-                    export DIR --format prometheus               | 66 | there are no results
-                    export DIR/run/report.html --format openmetrics | 65 | report.html is damaged: it has no results
-                    export DIR/run --format csv --out DIR/no/x   | 74 | there is no such folder
+                    export DIR/nothing --format csv              | 66 | DIR/nothing: no such file or directory
+                    export DIR/search --format perfetto          | 66 | a timeline requires a single run
+                    export DIR --format prometheus               | 66 | no results found
+                    export DIR/run/report.html --format openmetrics | 65 | report.html is corrupt: it contains no results
+                    export DIR/run --format csv --out DIR/no/x   | 74 | no such directory
                     """)
     void mistakesGetASentenceAndTheirExitCode(String line, int code, String sentence) {
         var mistake = run(line);

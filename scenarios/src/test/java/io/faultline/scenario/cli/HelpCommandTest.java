@@ -13,8 +13,8 @@ class HelpCommandTest {
     void aloneItListsCommandsAndTopics() {
         var help = Cli.run("help");
         assertThat(help.code()).isZero();
-        assertThat(help.out()).contains("Runs a scenario and judges it").contains("Topics");
-        assertThat(help.out()).contains(Pages.all().stream().map(page -> page.about()).toList());
+        assertThat(help.out()).contains("Runs a scenario and checks its expectations").contains("Topics");
+        assertThat(help.out().replaceAll("\\s+", " ")).contains(Pages.all().stream().map(page -> page.about()).toList());
     }
 
     @ParameterizedTest
@@ -27,12 +27,12 @@ class HelpCommandTest {
                     help lint                | Usage: faultline lint
                     help lint                | hopeless-attempts
                     help faults              | zone-outage
-                    help crash               | nodes stop at once
-                    help crash               | the partitions whose nodes crash
+                    help crash               | nodes stop immediately
+                    help crash               | the shards whose nodes crash
                     help network.latency     | one-way latency between two nodes
-                    help detector.suspect    | silence beyond this is suspicious
+                    help detector.suspect    | a shard that is silent for longer than this is suspected
                     help Detection.Latency   | detection.latency
-                    help partition-down      | a partition becomes unavailable
+                    help partition-down      | a shard becomes unavailable
                     """)
     void itExplains(String line, String sentence) {
         var help = Cli.run(line.split(" "));
@@ -46,12 +46,12 @@ class HelpCommandTest {
             delimiter = '|',
             textBlock =
                     """
-                    rnu                 | there is no command 'rnu' — did you mean 'run'?
-                    rnu three-regions   | there is no command 'rnu' — did you mean 'run'?
-                    help rnu            | there is no help on 'rnu' — did you mean 'run'?
-                    help fualts         | there is no help on 'fualts' — did you mean 'faults'?
-                    help network.latncy | there is no help on 'network.latncy' — did you mean 'network.latency'?
-                    help zzzzzzzz       | there is no help on 'zzzzzzzz'
+                    rnu                 | unknown command 'rnu' — did you mean 'run'?
+                    rnu three-regions   | unknown command 'rnu' — did you mean 'run'?
+                    help rnu            | no help for 'rnu' — did you mean 'run'?
+                    help fualts         | no help for 'fualts' — did you mean 'faults'?
+                    help network.latncy | no help for 'network.latncy' — did you mean 'network.latency'?
+                    help zzzzzzzz       | no help for 'zzzzzzzz'
                     """)
     void aMistypedNameGetsTheOneThatIsMeant(String line, String sentence) {
         var help = Cli.run(line.split(" "));

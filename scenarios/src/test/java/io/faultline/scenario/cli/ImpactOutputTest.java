@@ -66,6 +66,6 @@ class ImpactOutputTest {
                 folder.resolve("a/runs.ndjson"),
                 read("a/runs.ndjson").replaceAll(",\"impact\":.*", "}"));
         assertThat(run("search DIR/dark.yaml --seeds 1..5 --resume DIR/a"))
-                .contains("the 2 of 5 runs that recorded their impact");
+                .contains("the 2 of 5 runs with impact data");
     }
 }

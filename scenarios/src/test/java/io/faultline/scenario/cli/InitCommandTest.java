@@ -133,7 +133,7 @@ class InitCommandTest {
                 assertThat(mine.resolve(file.getFileName())).hasSameTextualContentAs(file);
             }
         }
-        assertThat(Cli.run("init", "--program", mine.toString()).err()).contains("stays as it is");
+        assertThat(Cli.run("init", "--program", mine.toString()).err()).contains("was not changed");
     }
 
     @Test
@@ -141,7 +141,7 @@ class InitCommandTest {
         var file = Files.writeString(folder.resolve("mine.yaml"), "mine");
         var again = Cli.run("init", file.toString());
         assertThat(again.code()).isEqualTo(64);
-        assertThat(again.err()).contains("is there already, and stays as it is");
+        assertThat(again.err()).contains("already exists and was not changed");
         assertThat(file).hasContent("mine");
     }
 
@@ -149,7 +149,7 @@ class InitCommandTest {
     void withoutATerminalItSaysWhatItTakes() {
         var file = folder.resolve("a.yaml").toString();
         assertThat(Cli.run("init", file, "--shards", "4").err())
-                .contains("there is no terminal to ask on")
+                .contains("no terminal to prompt on")
                 .contains("--machines 4 --zones 1")
                 .doesNotContain("--shards");
     }
@@ -164,9 +164,9 @@ class InitCommandTest {
                 .execute(file.toString(), "--zones", "2");
         assertThat(out.toString())
                 .contains(
-                        "Which system is it like?",
+                        "Which system is yours most like?",
                         "How many shards? [30]",
-                        "On how many machines?")
+                        "How many machines?")
                 .doesNotContain("zones?");
         assertThat(file)
                 .content()
@@ -178,12 +178,12 @@ class InitCommandTest {
             delimiter = '|',
             textBlock =
                     """
-                    --like konsul             | there is no preset 'konsul'; known: cassandra
-                    --shards 3 --machines 5   | there are 5 machines for 3 shards
-                    --machines 2 --zones 3    | there are 3 zones for 2 machines
-                    --program --shards 3      | --program goes without --like, --shards
-                    --shards 0                | at least one shard, machine and zone
-                    --shards 1                | a single machine has no other to take over
+                    --like konsul             | unknown preset 'konsul'; known: cassandra
+                    --shards 3 --machines 5   | --machines must not exceed --shards, because every node needs a shard; got 5 and 3
+                    --machines 2 --zones 3    | --zones must not exceed --machines, because every zone needs a node; got 3 and 2
+                    --program --shards 3      | --program must not be combined with --like, --shards
+                    --shards 0                | --shards, --machines and --zones must each be at least 1
+                    --shards 1                | a single node has nothing to fail over to
                     """)
     void whatCannotBeIsSaid(String options, String sentence) {
         var file = folder.resolve("no.yaml");

@@ -12,7 +12,7 @@ class LintCommandTest {
     @Test
     void aScenarioWithoutContradictionsPasses() {
         var lint = Cli.run("lint", "three-regions");
-        assertThat(lint.out()).startsWith("three-regions: no contradictions by ");
+        assertThat(lint.out()).startsWith("three-regions: no contradictions (");
         assertThat(lint.code()).isZero();
     }
 
@@ -20,7 +20,7 @@ class LintCommandTest {
     void aSettingOfTheCommandLineIsNamedAsSuch() {
         var lint = Cli.run("lint", "three-regions", "--set", "suspect=501ms");
         assertThat(lint.out())
-                .contains("healthy partitions are suspected", "needless-suspicions")
+                .contains("healthy shards are suspected", "needless-suspicions")
                 .containsPattern("protocol.detector.suspect +501ms +three-regions:");
         assertThat(lint.code()).isEqualTo(4);
     }

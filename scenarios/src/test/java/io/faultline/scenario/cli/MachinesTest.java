@@ -79,13 +79,13 @@ class MachinesTest {
     @Test
     void eachMachineRunsItsShardAndGoesOnWithItIfItIsStartedAgain() throws Exception {
         assertThat(slurm(1, 0)).isZero();
-        assertThat(said().out()).contains("1..40, part 1 of 20, of which 2 counted");
+        assertThat(said().out()).contains("1..40, part 1 of 20 (2 counted)");
         assertThat(slurm(1, 0)).isZero();
         assertThat(Files.readAllLines(folder.resolve("said"))).contains("--resume", "shards/1");
         assertThat(said().code()).isZero();
 
         assertThat(kubernetes(20, 0)).isZero();
-        assertThat(said().out()).contains("1..40, part 20 of 20, of which 2 counted");
+        assertThat(said().out()).contains("1..40, part 20 of 20 (2 counted)");
         assertThat(kubernetes(20, 0)).isZero();
         assertThat(Files.readAllLines(folder.resolve("said"))).contains("--resume", "shards/20");
     }

@@ -85,54 +85,54 @@ class MistakesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    run nosuchthing                                         | 66 | nosuchthing: no scenario of this name, and no file; see './faultline scenario list'
-                    run failures/half-lots                                  | 66 | failures/half-lots: no scenario of this name, and no file — did you mean 'failures/half-lost'?
-                    run DIR/run                                             | 66 | DIR/run: is a folder, not a scenario file — did you mean 'DIR/run/scenario.resolved.yaml'?
-                    run DIR/lossy.yaml --set suspect                        | 64 | faultline: write --set PATH=VALUE, as in --set protocol.detector.suspect=3s, and not 'suspect'
+                    run nosuchthing                                         | 66 | nosuchthing: no such scenario or file; see './faultline scenario list'
+                    run failures/half-lots                                  | 66 | failures/half-lots: no such scenario or file — did you mean 'failures/half-lost'?
+                    run DIR/run                                             | 66 | DIR/run: is a directory, not a scenario file — did you mean 'DIR/run/scenario.resolved.yaml'?
+                    run DIR/lossy.yaml --set suspect                        | 64 | faultline: --set must have the form PATH=VALUE, as in --set protocol.detector.suspect=3s; got 'suspect'
                     run DIR/lossy.yaml --set protocol.detektor.failure=6s   | 65 | --set protocol.detektor.failure=6s: unknown key 'detektor'
                     run DIR/lossy.yaml --out DIR/lossy.yaml/x               | 74 | faultline: cannot write DIR/lossy.yaml/x: Not a directory
-                    run DIR/lossy.yaml --out DIR/lossy.yaml                 | 74 | faultline: cannot write DIR/lossy.yaml: a file is in its place
+                    run DIR/lossy.yaml --out DIR/lossy.yaml                 | 74 | faultline: cannot write DIR/lossy.yaml: a file with that name already exists
                     check DIR/verdict.yaml                                  | 65 | DIR/verdict.yaml:13:19: unknown verdict 'suspicion-withdrawnn' — did you mean 'suspicion-withdrawn'?
-                    check DIR/lossy.yaml --seed 3                           | 64 | faultline: --seed needs --determinism: without it, nothing is run
-                    run DIR/lossy.yaml --seed 1..9                          | 64 | faultline: Invalid value for option '--seed': '1..9' are several seeds; search --seeds runs them
-                    search DIR/lossy.yaml                                   | 64 | faultline: say which seeds, as in --seeds 1..1000, or for how long: --budget 10m
-                    search DIR/lossy.yaml --seeds 5..1                      | 64 | faultline: Invalid value for option '--seeds': the seeds 5..1 run backwards
-                    search DIR/lossy.yaml --seeds 1..                       | 64 | faultline: Invalid value for option '--seeds': the seeds 1.. have no end; say one, as in 1..1000
-                    search DIR/lossy.yaml --seeds 1 --jobs 0                | 64 | faultline: --jobs is 1 or more, but was 0
-                    search DIR/lossy.yaml --seeds 1 --recheck 200%          | 64 | faultline: Invalid value for option '--recheck': '200%' is out of range; a chance lies between 0% and 100%
-                    search DIR/lossy.yaml --seeds 1 --shrink-budget 3s      | 64 | faultline: --shrink-budget needs --shrink: without it, nothing is shrunk
-                    search DIR/lossy.yaml --seeds 1 --stop-on frist         | 64 | faultline: --stop-on takes first, never or a number of failures, but not 'frist'
-                    search DIR/lossy.yaml --seeds 1 --until-stable 0        | 64 | faultline: --until-stable takes 1 or more seeds, but not 0
-                    search DIR/lossy.yaml --budget 0s                       | 64 | faultline: Invalid value for option '--budget': '0s' leaves no time; a budget is longer than 0s
-                    search DIR/lossy.yaml --budget -1s                      | 64 | faultline: Invalid value for option '--budget': '-1s' is negative; a duration is at least 0s
+                    check DIR/lossy.yaml --seed 3                           | 64 | faultline: --seed requires --determinism; without it, check does not run the scenario
+                    run DIR/lossy.yaml --seed 1..9                          | 64 | faultline: Invalid value for option '--seed': the value must be a single seed; got '1..9'; use search --seeds to run several
+                    search DIR/lossy.yaml                                   | 64 | faultline: search requires seeds, as in --seeds 1..1000, or a time limit, as in --budget 10m
+                    search DIR/lossy.yaml --seeds 5..1                      | 64 | faultline: Invalid value for option '--seeds': a seed range must be ascending; got 5..1
+                    search DIR/lossy.yaml --seeds 1..                       | 64 | faultline: Invalid value for option '--seeds': a seed range must have an end, as in 1..1000; got 1..
+                    search DIR/lossy.yaml --seeds 1 --jobs 0                | 64 | faultline: --jobs must be at least 1; got 0
+                    search DIR/lossy.yaml --seeds 1 --recheck 200%          | 64 | faultline: Invalid value for option '--recheck': '200%' is out of range; a percentage must be between 0% and 100%
+                    search DIR/lossy.yaml --seeds 1 --shrink-budget 3s      | 64 | faultline: --shrink-budget requires --shrink
+                    search DIR/lossy.yaml --seeds 1 --stop-on frist         | 64 | faultline: --stop-on must be first, never or a number of failures; got 'frist'
+                    search DIR/lossy.yaml --seeds 1 --until-stable 0        | 64 | faultline: --until-stable must be at least 1; got 0
+                    search DIR/lossy.yaml --budget 0s                       | 64 | faultline: Invalid value for option '--budget': a budget must be longer than 0s; got '0s'
+                    search DIR/lossy.yaml --budget -1s                      | 64 | faultline: Invalid value for option '--budget': '-1s' is negative; a duration must be at least 0s
                     search DIR/lossy.yaml --seeds 1 --swarm --set swarm.kinds=[crahs] | 65 | --set swarm.kinds=[crahs]: swarm: unknown fault 'crahs' — did you mean 'crash'?
-                    search DIR/lossy.yaml --seeds 1 --resume DIR/empty      | 64 | faultline: there is no search in DIR/empty
-                    search DIR/lossy.yaml --seeds 1 --resume DIR/search --out DIR/x | 64 | faultline: --resume says where the results go; leave --out out
-                    search DIR/lossy.yaml --seeds 1 --set suspect=2s --resume DIR/search | 64 | faultline: the search in DIR/search is another one: 'parameter suspect was 1600ms' there, 'parameter suspect was 2s' here
-                    search three-regions --seeds 1 --resume DIR/search      | 64 | faultline: the search in DIR/search is another one: 'name: lossy' there, 'name: three-regions' here
-                    search DIR/lossy.yaml --seeds 1..9 --resume DIR/garbage | 65 | faultline: DIR/garbage/runs.ndjson is damaged: what begins at byte
-                    search DIR/lossy.yaml --seeds 1..9 --resume DIR/nonsense | 65 | faultline: DIR/nonsense/runs.ndjson is damaged: what begins at byte 0 is no run
-                    search DIR/lossy.yaml --seeds 1..9 --resume DIR/forged  | 65 | faultline: DIR/forged/runs.ndjson is damaged: a JSON object has no proper 'exitCode'
-                    replay DIR/search                                       | 64 | faultline: DIR/search is a search; say which of its runs, as in --seed 1
-                    replay DIR/empty                                        | 66 | DIR/empty: this folder has results of neither a run nor a search
-                    replay DIR/torn                                         | 65 | faultline: DIR/torn/result.json is damaged: it is no result of a run
-                    replay DIR/lossy.yaml --from 3s --to 2s                 | 64 | faultline: --from is after --to, so nothing lies between them
-                    explain DIR/changed                                     | 5  | faultline: the run went differently: its fingerprint is
-                    explain DIR/lossy.yaml --set suspect=4s                 | 2  | faultline: there is no violation in ./faultline run DIR/lossy.yaml --set suspect=4s --seed 1, so there is nothing to explain
-                    shrink DIR/changed                                      | 5  | faultline: the run went differently: its fingerprint is
-                    shrink DIR/lossy.yaml --set suspect=4s                  | 2  | faultline: there is no violation in ./faultline run DIR/lossy.yaml --set suspect=4s --seed 1, so there is nothing to shrink
+                    search DIR/lossy.yaml --seeds 1 --resume DIR/empty      | 64 | faultline: no search found in DIR/empty
+                    search DIR/lossy.yaml --seeds 1 --resume DIR/search --out DIR/x | 64 | faultline: --out must not be combined with --resume, which already sets the output directory
+                    search DIR/lossy.yaml --seeds 1 --set suspect=2s --resume DIR/search | 64 | faultline: the search in DIR/search has different settings: stored 'parameter suspect was 1600ms', requested 'parameter suspect was 2s'
+                    search three-regions --seeds 1 --resume DIR/search      | 64 | faultline: the search in DIR/search has different settings: stored 'name: lossy', requested 'name: three-regions'
+                    search DIR/lossy.yaml --seeds 1..9 --resume DIR/garbage | 65 | faultline: DIR/garbage/runs.ndjson is corrupt: invalid run record at byte
+                    search DIR/lossy.yaml --seeds 1..9 --resume DIR/nonsense | 65 | faultline: DIR/nonsense/runs.ndjson is corrupt: invalid run record at byte 0
+                    search DIR/lossy.yaml --seeds 1..9 --resume DIR/forged  | 65 | faultline: DIR/forged/runs.ndjson is corrupt: the JSON field 'exitCode' is missing or invalid
+                    replay DIR/search                                       | 64 | faultline: DIR/search contains a search; select one of its runs, as in --seed 1
+                    replay DIR/empty                                        | 66 | DIR/empty: this directory contains no results of a run or search
+                    replay DIR/torn                                         | 65 | faultline: DIR/torn/result.json is corrupt: not a valid run result
+                    replay DIR/lossy.yaml --from 3s --to 2s                 | 64 | faultline: --from must not be later than --to
+                    explain DIR/changed                                     | 5  | faultline: the rerun diverged: its fingerprint is
+                    explain DIR/lossy.yaml --set suspect=4s                 | 2  | faultline: nothing to explain: no violation in ./faultline run DIR/lossy.yaml --set suspect=4s --seed 1
+                    shrink DIR/changed                                      | 5  | faultline: the rerun diverged: its fingerprint is
+                    shrink DIR/lossy.yaml --set suspect=4s                  | 2  | faultline: nothing to shrink: no violation in ./faultline run DIR/lossy.yaml --set suspect=4s --seed 1
                     scenario show DIR/lossy.yaml --page DIR/lossy.yaml/x    | 74 | faultline: cannot write DIR/lossy.yaml/x
                     compare DIR/run DIR/run --page DIR/lossy.yaml/x         | 74 | faultline: cannot write DIR/lossy.yaml/x
                     sweep DIR/lossy.yaml                                    | 64 | faultline: Missing required option: '--vary=PATH=VALUES'
                     sweep DIR/lossy.yaml --vary suspct=1s,2s                | 65 | faultline: none of 2 cells can be run: unknown setting 'suspct'
                     sweep DIR/lossy.yaml --vary protocol.detektor.failure=3s,4s,5s | 65 | faultline: none of 3 cells can be run: unknown key 'detektor'
                     sweep DIR/lossy.yaml --vary suspect=8s,9s               | 65 | faultline: none of 2 cells can be run
-                    sweep DIR/lossy.yaml --vary suspect=3s..1s:3            | 64 | faultline: a range goes from less to more, but not from 3s to 1s
-                    sweep DIR/lossy.yaml --vary suspect=1s..3s:1            | 64 | faultline: a range has 2 to 999999 values, unlike 1s..3s:1
-                    sweep DIR/lossy.yaml --vary suspect=1s..3s:99999999     | 64 | faultline: a range has 2 to 999999 values, unlike 1s..3s:99999999
-                    sweep DIR/lossy.yaml --vary suspect=1s..3s:9999 --vary topology.partitions=2..99:90 | 64 | faultline: these are too many cells; 100 000 is the limit
-                    sweep DIR/lossy.yaml --vary suspect=2s,3s --constraint suspect> | 64 | faultline: column 9: a setting, a number or a parenthesis is expected here
-                    sweep DIR/lossy.yaml --vary suspect=2s,3s --out DIR/lossy.yaml | 74 | faultline: cannot write DIR/lossy.yaml: a file is in its place
+                    sweep DIR/lossy.yaml --vary suspect=3s..1s:3            | 64 | faultline: a range must be ascending; got 3s to 1s
+                    sweep DIR/lossy.yaml --vary suspect=1s..3s:1            | 64 | faultline: a range must have 2 to 999999 values; got 1s..3s:1
+                    sweep DIR/lossy.yaml --vary suspect=1s..3s:99999999     | 64 | faultline: a range must have 2 to 999999 values; got 1s..3s:99999999
+                    sweep DIR/lossy.yaml --vary suspect=1s..3s:9999 --vary topology.partitions=2..99:90 | 64 | faultline: too many cells: the limit is 100 000
+                    sweep DIR/lossy.yaml --vary suspect=2s,3s --constraint suspect> | 64 | faultline: column 9: expected a setting, a number or a parenthesis
+                    sweep DIR/lossy.yaml --vary suspect=2s,3s --out DIR/lossy.yaml | 74 | faultline: cannot write DIR/lossy.yaml: a file with that name already exists
                     """)
     void aMistakeGetsOneMessageAndItsExitCode(String line, int code, String begin) {
         var run = run(line);
@@ -159,7 +159,7 @@ class MistakesTest {
                                 + " DIR/lhs");
         assertThat(sweep.code()).isZero();
         assertThat(sweep.out())
-                .startsWith("lossy, one seed in every cell: 1\n")
+                .startsWith("lossy, one seed per cell: 1\n")
                 .contains("\nsuspect=2s ");
     }
 
@@ -168,11 +168,11 @@ class MistakesTest {
         var unknown = run("replay DIR/search --seed 99");
         assertThat(unknown.code()).isIn(0, 1, 2);
         assertThat(unknown.err())
-                .startsWith("faultline: seed 99 was not run before, so there is nothing to compare")
-                .endsWith("search has the seeds 1..5\n");
+                .startsWith("faultline: seed 99 has no recorded run to compare with")
+                .endsWith("search contains seeds 1..5\n");
         assertThat(unknown.out()).doesNotContain("as recorded");
         assertThat(run("replay DIR/search --seed 5").err()).isEmpty();
-        assertThat(run("replay DIR/run --seed 4").err()).endsWith("run has the seed 3\n");
+        assertThat(run("replay DIR/run --seed 4").err()).endsWith("run contains seed 3\n");
         assertThat(run("replay DIR/run --seed 3").err()).isEmpty();
     }
 
@@ -190,10 +190,10 @@ class MistakesTest {
     void aSearchThatGoesOnWithOtherSeedsSaysWhatItDoesNotCount() throws IOException {
         copy("search", "more", "", "", "");
         var more = run("search DIR/lossy.yaml --seeds 6..7 --resume DIR/more");
-        assertThat(more.out()).contains("6..7, of which 2 counted");
+        assertThat(more.out()).contains("6..7 (2 counted)");
         assertThat(more.err())
-                .startsWith("faultline: 5 earlier runs in ")
-                .contains(" with other seeds than 6..7 will not be counted\n");
+                .startsWith("faultline: ignoring 5 earlier runs in ")
+                .contains(" with seeds outside 6..7\n");
     }
 
     @Test
@@ -220,12 +220,12 @@ class MistakesTest {
         assertThat(run(search + "1000").out())
                 .startsWith("CLEAN  lossy, one seed only\n")
                 .contains(
-                        "seeds          one was run, number 1000; 1 000 seeds are --seeds"
+                        "seeds          only seed 1000 was run; to run 1 000 seeds, use --seeds"
                                 + " 1..1000\n");
-        assertThat(run(search + "1").out()).contains("one was run, number 1\n");
+        assertThat(run(search + "1").out()).contains("only seed 1 was run\n");
         assertThat(run(search + "2..3").out())
                 .startsWith("CLEAN  lossy\n")
-                .contains("2..3, of which 2 counted");
+                .contains("2..3 (2 counted)");
     }
 
     @Test
@@ -254,7 +254,7 @@ class MistakesTest {
     void oneOfSomethingIsSaidToBeOne() {
         var one = "search DIR/lossy.yaml --set suspect=4s --seeds 1 --recheck 100% --out DIR/one";
         assertThat(run(one).out())
-                .contains("1 run was made twice, and none differed")
+                .contains("1 run rerun, none diverged")
                 .contains("1 clean independent seed: fewer than 95 % fail");
         var all = "search DIR/lossy.yaml --set suspect=1100ms --seeds 1..9 --out DIR/all";
         assertThat(run(all).out()).doesNotContain("e+02");

@@ -71,7 +71,7 @@ class OpenCommandTest {
         var run = open(folder, false);
         assertThat(run.code()).isZero();
         assertThat(run.out()).isEqualTo(page + System.lineSeparator());
-        assertThat(run.err()).contains("no browser can be opened here");
+        assertThat(run.err()).contains("cannot start a browser");
     }
 
     @Test
@@ -79,7 +79,7 @@ class OpenCommandTest {
         for (var place : List.of(folder, folder.resolve("nowhere"))) {
             var run = open(place, true);
             assertThat(run.code()).isEqualTo(Exit.MISSING_SCENARIO);
-            assertThat(run.err()).contains(place + "; this makes one: ./faultline run");
+            assertThat(run.err()).contains(place + (place.equals(folder) ? "" : " does not exist") + "; to create a report: ./faultline run");
         }
         assertThat(opened).isEmpty();
     }

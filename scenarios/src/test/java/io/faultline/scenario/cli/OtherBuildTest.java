@@ -74,7 +74,7 @@ class OtherBuildTest {
     }
 
     private static void assertRefused(Cli command, String reason) {
-        assertThat(command.err()).contains("are of another build", reason);
+        assertThat(command.err()).contains("come from a different build", reason);
         assertThat(command.code()).isEqualTo(Exit.USAGE);
     }
 

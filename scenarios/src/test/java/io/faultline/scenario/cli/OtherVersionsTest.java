@@ -75,13 +75,13 @@ class OtherVersionsTest {
         var refused = run(line + "4 --resume DIR/old");
         assertThat(refused.code()).isEqualTo(64);
         assertThat(refused.err())
-                .contains("made by faultline 1+aaaaaaaaaaaa, and this is faultline development")
+                .contains("come from faultline 1+aaaaaaaaaaaa, but this is faultline development")
                 .contains("--mix-versions");
         assertThat(contents("old")).isEqualTo(before);
 
         var mixed = run(line + "4 --resume DIR/old --mix-versions");
         assertThat(mixed.code()).isLessThan(64);
-        assertThat(mixed.err()).contains("what was corrected in between differs");
+        assertThat(mixed.err()).contains("fixes between these versions may affect the results");
         assertThat(MadeBy.in(Files.readString(folder.resolve("old/" + plan))).versions())
                 .containsExactly("1+aaaaaaaaaaaa", "development");
         if (results != null) {
@@ -100,7 +100,7 @@ class OtherVersionsTest {
         pretend("old/scenario.resolved.yaml", "0.1.0-SNAPSHOT");
         var more = run("search DIR/crash.yaml --seeds 1..4 --resume DIR/old");
         assertThat(more.code()).isEqualTo(1);
-        assertThat(more.err()).contains("made by faultline 0.1.0-SNAPSHOT, and this is");
+        assertThat(more.err()).contains("come from faultline 0.1.0-SNAPSHOT, but this is");
     }
 
     @Test
@@ -133,8 +133,8 @@ class OtherVersionsTest {
         assertThat(explain.code()).isZero();
         assertThat(explain.out()).startsWith("crash, seed 1: never partition-failed");
         assertThat(explain.err())
-                .contains("made by faultline 0.1.0-SNAPSHOT, and this is development")
-                .contains("differently today: it is violated, and was held with faultline 0.1.0");
+                .contains("come from faultline 0.1.0-SNAPSHOT, but this is development")
+                .contains("diverges in this version: its verdict is violated, and was held with faultline 0.1.0");
     }
 
     @Test
@@ -143,6 +143,6 @@ class OtherVersionsTest {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/two");
         pretend("one/scenario.resolved.yaml", "1+aaaaaaaaaaaa");
         assertThat(run("compare DIR/one DIR/two").out())
-                .contains("base was made by faultline 1+aaaaaaaaaaaa, and new by development");
+                .contains("base was produced by Faultline 1+aaaaaaaaaaaa and new by development");
     }
 }

@@ -110,7 +110,7 @@ class ProgramSearchTest {
         write(1000, "1s", role(Warm.class));
         // Of so many runs, two share one of the few JVMs that the tests have.
         var search = search("--out", "--seeds", "1..8", "--stop-on", "first");
-        assertThat(search.out()).contains("not repeatable", "went differently in a fresh JVM");
+        assertThat(search.out()).contains("not repeatable", "the rerun in a fresh JVM diverged");
         assertThat(search.code()).isEqualTo(Exit.NOT_REPEATABLE);
     }
 
@@ -126,10 +126,10 @@ class ProgramSearchTest {
     void aSeedThatTakesTooLongIsInconclusiveAndRunsAgainOnResume() throws IOException {
         write(1, "1000d", "{ role: coordinator }");
         var search = search("--out", "--seeds", "1", "--run-timeout", "200ms");
-        assertThat(search.out()).contains("not finished after 200", "raise --run-timeout");
+        assertThat(search.out()).contains("did not finish within 200", "raise --run-timeout");
         assertThat(search.code()).isEqualTo(Exit.NOTHING);
         assertThat(search("--resume", "--seeds", "1", "--run-timeout", "300ms").out())
-                .contains("not finished after 300");
+                .contains("did not finish within 300");
         assertThat(Files.readAllLines(folder.resolve("results/runs.ndjson"))).hasSize(1);
     }
 

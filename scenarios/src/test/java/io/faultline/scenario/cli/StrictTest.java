@@ -65,8 +65,8 @@ class StrictTest {
     void aRunIsRedForWhatItsScenarioAsks() {
         assertThat(run().out())
                 .startsWith("HELD  paused")
-                .contains("4 healthy partitions were out of service for 3.")
-                .contains("not wanted? never: [standstill]   accepted? tolerates: [standstill]");
+                .contains("4 healthy shards were out of service for 3.")
+                .contains("to fail on it: never: [standstill]   to accept it: tolerates: [standstill]");
         assertThat(run("--set", "expect.never=[standstill]").code()).isEqualTo(3);
         assertThat(run("--set", "expect.tolerates=[standstill]").out())
                 .doesNotContain("standstill");
@@ -88,7 +88,7 @@ class StrictTest {
         assertThat(search.code()).isZero();
         assertThat(search.out())
                 .startsWith("CLEAN")
-                .contains("3 \u00d7 standstill, as with seed 1 from ");
+                .contains("3 \u00d7 standstill, e.g. seed 1: from ");
         assertThat(search("--strict").out())
                 .startsWith("FAILURES")
                 .contains("3 \u00d7 violated (liveness): never standstill");

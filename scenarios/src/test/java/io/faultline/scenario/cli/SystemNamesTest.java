@@ -62,7 +62,7 @@ class SystemNamesTest {
         assertThat(tune.out())
                 .startsWith("BETTER")
                 .contains("broker.session.timeout.ms=18000")
-                .containsPattern("today +2000 +9000")
+                .containsPattern("current +2000 +9000")
                 .doesNotContain("protocol.detector");
         assertThat(Files.readString(tuned())).contains("kind: kafka-brokers", ": 18000");
         assertThat(Cli.run("lint", tuned().toString()).code()).isZero();
@@ -72,10 +72,10 @@ class SystemNamesTest {
     void tuneVariesTheSystemsSettingInsteadOfOneThatIsDerivedFromIt() throws IOException {
         var tune =
                 campaign("tune", file("kafka-brokers"), "--vary", "protocol.detector.suspect=18s");
-        assertThat(tune.err()).contains("from broker.session.timeout.ms, which is varied instead");
+        assertThat(tune.err()).contains("from broker.session.timeout.ms, so the latter is varied instead");
         assertThat(tune.out())
                 .contains("broker.session.timeout.ms=18s")
-                .containsPattern("today +9s");
+                .containsPattern("current +9s");
         assertThat(Cli.run("lint", tuned().toString()).code()).isZero();
     }
 
@@ -107,7 +107,7 @@ class SystemNamesTest {
     @Test
     void todaysValueIsShownAsItsNumber() throws IOException {
         var tune = campaign("tune", file("consul"), "--vary", "gossip_lan.suspicion_mult=3,6");
-        assertThat(tune.out()).containsPattern("today +4 ");
+        assertThat(tune.out()).containsPattern("current +4 ");
     }
 
     @ParameterizedTest

@@ -62,11 +62,11 @@ class TuneCommandTest {
     @Test
     void theBestSettingsReachTheGoalWithFewerMistakesAndNotByChance() {
         assertThat(tune.out())
-                .startsWith("BETTER  lossy: heartbeat=250ms suspect=2s failure=4s is better than")
-                .containsPattern("today +1s +2s +9s")
+                .startsWith("BETTER  lossy: heartbeat=250ms suspect=2s failure=4s is significantly better than")
+                .containsPattern("current +1s +2s +9s")
                 .containsPattern("best +250ms +2s +4s")
-                .containsPattern("detection.latency p99 .* not by chance")
-                .containsPattern("false.suspicions .* not by chance");
+                .containsPattern("detection.latency p99 .* (?<!not )significant")
+                .containsPattern("false.suspicions .* (?<!not )significant");
         assertThat(tune.code()).isZero();
     }
 
@@ -98,7 +98,7 @@ class TuneCommandTest {
         Files.writeString(cut.resolve("runs.ndjson"), runs.substring(0, runs.length() / 3));
         var begun = run(TUNE + " --out DIR/cut");
         assertThat(begun.code()).isEqualTo(64);
-        assertThat(begun.err()).contains("the runs of a tuning that did not come to its end");
+        assertThat(begun.err()).contains("contains an unfinished tuning");
 
         var again = run(TUNE + " --jobs 1 --resume DIR/cut");
         assertThat(again.out()).isEqualTo(tune.out());
@@ -124,7 +124,7 @@ class TuneCommandTest {
                         "tune DIR/lossy.yaml --goal 'detection.latency p99<1s' --vary"
                                 + " failure=4s,9s --repeat 3 --out DIR/unreached");
         assertThat(tune.out())
-                .startsWith("UNREACHED  lossy: no settings that were tried reach")
+                .startsWith("UNREACHED  lossy: no settings that were tried meet")
                 .contains("; failure=4s comes closest, with ");
         assertThat(tune.code()).isEqualTo(4);
         assertThat(folder.resolve("unreached/tuned.yaml")).doesNotExist();
@@ -148,12 +148,11 @@ class TuneCommandTest {
                                 + " --out DIR/lucky");
         assertThat(tune.out())
                 .startsWith(
-                        "UNSURE  three-regions: heartbeat=250ms looks best with the first 5 seeds,"
-                                + " but with 10 further ones it does as today's settings do\n")
-                .containsPattern("today +500ms +20 %")
+                        "UNSURE  three-regions: heartbeat=250ms looks best on the first 5 seeds, but is identical to the current settings on 10 fresh seeds\n")
+                .containsPattern("current +500ms +20 %")
                 .containsPattern("best +250ms +0 %");
         assertThat(Files.readString(folder.resolve("lucky/tuned.yaml")))
-                .startsWith("# found by 'faultline tune' for the least false.failures,")
+                .startsWith("# found by 'faultline tune' for minimal false.failures,")
                 .contains(": UNSURE, heartbeat=250ms looks best");
     }
 
@@ -197,15 +196,15 @@ class TuneCommandTest {
             textBlock =
                     """
                     tune DIR/lossy.yaml --goal 'detection.latenzy p99<4s'       | 64 | faultline: unknown metric 'detection.latenzy'
-                    tune DIR/lossy.yaml --goal detection.latency                | 64 | faultline: cannot read threshold ''
+                    tune DIR/lossy.yaml --goal detection.latency                | 64 | faultline: cannot parse threshold ''
                     tune DIR/lossy.yaml --minimise mistakez                     | 64 | faultline: unknown metric 'mistakez'
-                    tune DIR/lossy.yaml --minimise recovery.latency             | 64 | faultline: 'recovery.latency' has samples; say which
-                    tune DIR/lossy.yaml --vary suspekt=around                   | 64 | faultline: there is no time in 'suspekt'
+                    tune DIR/lossy.yaml --minimise recovery.latency             | 64 | faultline: 'recovery.latency' is a distribution, so you must name a statistic
+                    tune DIR/lossy.yaml --vary suspekt=around                   | 64 | faultline: 'suspekt' contains no duration
                     tune DIR/lossy.yaml --vary suspect=8s,7s --vary failure=1s  | 65 | faultline: none of 2 cells can be run
-                    tune DIR/lossy.yaml --vary suspect=3s --emit DIR/no/x.yaml  | 74 | faultline: cannot write DIR/no/x.yaml: there is no such folder
-                    tune DIR/lossy.yaml --vary suspect=3s --emit DIR            | 74 | faultline: cannot write DIR: a folder is in its place
-                    tune DIR/lossy.yaml --vary suspect=3s --confirm 1           | 64 | faultline: --confirm is 2 or more, but was 1
-                    tune DIR/lossy.yaml --vary suspect=3s --repeat 0            | 64 | faultline: --repeat is 1 or more, but was 0
+                    tune DIR/lossy.yaml --vary suspect=3s --emit DIR/no/x.yaml  | 74 | faultline: cannot write DIR/no/x.yaml: no such directory
+                    tune DIR/lossy.yaml --vary suspect=3s --emit DIR            | 74 | faultline: cannot write DIR: is a directory
+                    tune DIR/lossy.yaml --vary suspect=3s --confirm 1           | 64 | faultline: --confirm must be at least 2; got 1
+                    tune DIR/lossy.yaml --vary suspect=3s --repeat 0            | 64 | faultline: --repeat must be at least 1; got 0
                     """)
     void aMistakeGetsOneMessageAndItsExitCode(String line, int code, String begin) {
         var run = run(line + " --out DIR/mistake");

@@ -51,8 +51,7 @@ class UpgradeCommandTest {
                                 .replace("timeout\n", "timeout\n  recovery: { starts: any }\n"));
         assertThat(upgraded.err())
                 .isEqualTo(
-                        "faultline: it says protocol.recovery.starts: any now, which faultline/v1"
-                                + " assumed\n");
+                        "faultline: added protocol.recovery.starts: any, which was the default in faultline/v1\n");
         assertThat(file).hasContent(OLD);
     }
 
@@ -94,7 +93,7 @@ class UpgradeCommandTest {
 
         var again = Cli.run("upgrade", file.toString(), "--in-place");
         assertThat(again.code()).isZero();
-        assertThat(again.err()).contains("is of faultline/v2 already");
+        assertThat(again.err()).contains("already uses faultline/v2");
         assertThat(file).hasContent(upgraded);
     }
 

@@ -37,7 +37,7 @@ class WatchCommandTest {
         assertThat(command.execute(file.toString())).isZero();
         assertThat(opened.toString()).matches("http://127\\.0\\.0\\.1:\\d+/");
         assertThat(out.toString()).startsWith(opened + System.lineSeparator());
-        assertThat(err.toString()).startsWith("faultline: no browser can be opened here");
+        assertThat(err.toString()).startsWith("faultline: cannot start a browser");
     }
 
     @Test
