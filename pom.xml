@@ -40,8 +40,8 @@
     <lint.phase>verify</lint.phase>
     <!-- Tests with this JUnit tag run only in a validation part. -->
     <excludedGroups>slow</excludedGroups>
-    <!-- With its default thresholds C2 took a third of the CPU time of the tests; these are ten times as high. -->
-    <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
+    <!-- The default tests finish before C2 compilation pays off. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -224,6 +224,8 @@
       <id>validation</id>
       <properties>
         <excludedGroups/>
+        <!-- With its default thresholds C2 took a third of the CPU time of the tests; these are ten times as high. -->
+        <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
       </properties>
       <build>
         <plugins>

@@ -12,11 +12,6 @@
   <artifactId>faultline-real-code</artifactId>
   <description>Examples that run libraries from Maven Central in virtual time</description>
 
-  <properties>
-    <!-- These tests are short, so C2 does not pay off. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>

@@ -164,8 +164,7 @@ public final class ProgramThreads {
                         + "' "
                         + (initialiser.isEmpty()
                                 ? StuckThreads.BUSY
-                                : "needs a class that another thread initialises, which waits in "
-                                        + initialiser.get())
+                                : "needs a class whose static initialiser is blocked on another thread, in " + initialiser.get())
                         + ", at "
                         + StuckThreads.line(thread);
     }

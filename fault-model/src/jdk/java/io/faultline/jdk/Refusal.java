@@ -28,15 +28,12 @@ public final class Refusal {
                                 .filter(frame -> frame.getModuleName() == null)
                                 .findFirst());
         jvm.refuse(
-                place.map(StackTraceElement::toString).orElse("the JDK")
-                        + " "
-                        + what(method)
-                        + ", which cannot be done in virtual time");
+                place.map(StackTraceElement::toString).orElse("the JDK") + " " + what(method) + ", which is not supported in virtual time");
     }
 
     private static String what(String method) {
         if (method.startsWith("java.lang.Process")) {
-            return "starts another program, or looks for one";
+            return "starts or looks up another process";
         }
         return "needs " + method;
     }

@@ -53,8 +53,7 @@ public final class NetCalls {
         if (!Descriptors.areOwn()) {
             if (ProgramThreads.anyJvm() != null) {
                 throw new IllegalStateException(
-                        "a class of the JDK opens a socket while it is initialised, which would be"
-                                + " one of the real machine");
+                        "a static initialiser of the JDK opens a socket, which would be a real one");
             }
             return Net.socket0(ipv6, isStream, reuses, fast);
         }

@@ -23,11 +23,11 @@ public interface GuestJvm {
                             .invoke(null, platform, loader, main);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
-                    "programs run in a JVM whose JDK is in virtual time, and this one is not", e);
+                    "programs must run in a JVM with the patched JDK", e);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException(e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError("the patch of the JDK is from another version", e);
+            throw new AssertionError("the JDK patch is from another version", e);
         }
     }
 

@@ -27,9 +27,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /// Three libraries from Maven Central, as they are, do under faults what their own pages say.
+@Tag("libraries")
 class RealCodeTest {
 
-    private static final int SEEDS = Integer.getInteger("seeds", 100);
+    private static final int SEEDS = Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 100 : 1);
 
     @TempDir private Path folder;
 
@@ -102,7 +103,6 @@ class RealCodeTest {
                 "during: 5s..10s, pause: { nodes: [n2] } | 0"
             })
     @Tag("slow")
-    @Tag("libraries")
     void membersOfAClusterFindOutWhoIsGone(String fault, int removals) {
         var run =
                 sketch("swim")
@@ -118,7 +118,6 @@ class RealCodeTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "grpc", "swim"})
     @Tag("slow")
-    @Tag("libraries")
     void theSameSeedGivesTheSameRun(String name) {
         var sketch = Sketch.of(Source.of(Path.of(name + ".yaml")));
         LongStream.rangeClosed(1, SEEDS)
@@ -138,6 +137,7 @@ class RealCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void aWriteRightAfterAReadWaitsForTheNextHeartbeatUnlessTheReadIsAwaited() {
         var hasty = Sketch.of(Source.of(Path.of("slow-write.yaml")));
         hasty.run().mustHold();
@@ -176,7 +176,7 @@ class RealCodeTest {
                         folder.toString());
         assertThat(err.toString())
                 .contains("faultline: com.acme.RealCodeTest$Starts.main(RealCodeTest.java:")
-                .contains("starts another program", "cannot be done in virtual time")
+                .contains("starts or looks up another process", "not supported in virtual time")
                 .doesNotContain("shrink");
         assertThat(code).isEqualTo(65);
     }

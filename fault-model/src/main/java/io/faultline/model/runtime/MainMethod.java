@@ -19,7 +19,7 @@ record MainMethod(Method method) {
                 .map(MainMethod::new)
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "the class " + type.getName() + " has no method main"));
+                                "class " + type.getName() + " has no main method"));
     }
 
     private static Optional<Method> find(Class<?> type, Class<?>... parameters) {

@@ -119,7 +119,7 @@ public final class NodePlatform implements Platform {
         @Override
         protected Optional<RuntimeException> obstacle() {
             return Optional.ofNullable(step.obstacle())
-                    .map(why -> new UnsupportedInSimulation(guest + " does not get on: " + why));
+                    .map(why -> new UnsupportedInSimulation(guest + " makes no progress: " + why));
         }
 
         @Override

@@ -170,6 +170,6 @@ class TopologyTest {
     void moreRegionsThanNodesAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> topology(4, 2, "a", "b", "c"))
-                .withMessage("regions must have no more entries than there are nodes, 2; got 3");
+                .withMessage("regions must have at most one entry per node (2); got 3");
     }
 }

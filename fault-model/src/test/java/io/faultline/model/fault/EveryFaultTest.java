@@ -207,6 +207,7 @@ class EveryFaultTest {
 
     @ParameterizedTest
     @MethodSource("pairs")
+    @Tag("slow")
     void overlapsWithEveryOtherAndBothAreUndone(Fault one, Fault other) {
         assertIntact(
                 busy(1).during(5000, 9000, one)

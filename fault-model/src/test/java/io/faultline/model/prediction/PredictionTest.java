@@ -26,6 +26,7 @@ import io.faultline.model.observation.PredictionObserved.MoveFinished;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.workload.ClientSettings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -122,6 +123,8 @@ class PredictionTest {
 
     /// Of a hundred failures eighty are foreseen, and as many alarms are false.
     @Test
+    @Tag("slow")
+    @Tag("precision")
     void theOracleIsAsGoodAsItIsSaidToBe() {
         var runs = Replications.run(10, 26, seed -> hundred(0.8, 0.5, seed));
         var avoided = Replications.of(runs, run -> run.count(FailureAvoided.class));

@@ -11,6 +11,7 @@ import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.StatusChanged;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -157,6 +158,8 @@ class FailingPhasesTest {
 
     /// A step consists of one phase, whatever the phases are that it has no use for.
     @Test
+    @Tag("slow")
+    @Tag("precision")
     void aStepFailsWithItsOwnChanceOnce() {
         var sync = new Step(Settings.millis(40), new Probability(0.1));
         var settings = SETTINGS.recovery("strategy", new BarrierSync(sync), "attempts", 1);

@@ -108,6 +108,8 @@ class RecoveryUnderLoadTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("precision")
     void withLongerOperationsNoneOfTheseNumbersComesOut() {
         var runs = runs(30, new Skip());
         assertThat(mean(runs, Measured::inFlight)).isNotCloseTo(4, withPercentage(10));

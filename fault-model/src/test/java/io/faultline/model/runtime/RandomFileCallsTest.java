@@ -19,6 +19,7 @@ import io.faultline.model.fault.Wipe;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.runtime.disk.FileTree;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,9 +40,10 @@ import java.util.stream.IntStream;
 
 /// Random file calls under random disk and node faults never cause an internal error, and every
 /// byte found afterwards is the fsynced one or was written since. `-Dseeds=N` tries more seeds.
+@Tag("programs")
 class RandomFileCallsTest {
 
-    private static final int SEEDS = Integer.getInteger("seeds", 8);
+    private static final int SEEDS = Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 20 : 3);
 
     private static final NodeId NODE = new NodeId("n0");
     private static final Selector HERE = Selector.of(NODE);

@@ -38,6 +38,7 @@ class EscalationTimeTest {
         "1000, 1, 4.319",
         "1000, 2, 3.851",
     })
+    @Tag("slow")
     void itTakesAsLongAsExpected(int partitions, int permits, double seconds) {
         assumeTrue(
                 PRECISE || seconds < LONG && partitions <= 100,

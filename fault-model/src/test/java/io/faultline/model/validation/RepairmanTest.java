@@ -123,6 +123,7 @@ class RepairmanTest {
     /// distributed: Sevastyanov's insensitivity. The control is as above.
     @ParameterizedTest
     @FieldSource("RECOVERIES")
+    @Tag("slow")
     void withoutWaitingOnlyTheMeanRecoveryMatters(Distribution recovery) {
         assertThat(recovery.mean()).isCloseTo(REPAIR * 1e9, within(1e3));
         double hours = PRECISE ? 8 : 2.2;

@@ -137,8 +137,7 @@ final class PermitWatch {
                     if (judged.inProgress() != holding.size() + waiters) {
                         breaches.add(
                                 entry,
-                                "%s recoveries were counted as in progress, but %s hold a permit"
-                                        + " and %s wait for one",
+                                "recoveries counted as in progress: %s; holding a permit: %s; waiting for one: %s",
                                 judged.inProgress(),
                                 holding.size(),
                                 waiting.size());

@@ -463,7 +463,7 @@ class InvariantTest {
                         phase(RecoveryPhase.DETECTING, 2)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "1 recoveries were counted as in progress, but 1 hold a permit and 1 wait for one",
+                        "recoveries counted as in progress: 1; holding a permit: 1; waiting for one: 1",
                         new LockReserved(P1),
                         new LockGranted(P1, span(10)),
                         new LockReserved(P0),
@@ -481,7 +481,7 @@ class InvariantTest {
                         new LockTimedOut(P1)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "1 recoveries were counted as in progress, but 0 hold a permit and 0 wait for one",
+                        "recoveries counted as in progress: 1; holding a permit: 0; waiting for one: 0",
                         new LockReserved(P1),
                         new LockCollided(P1, 2),
                         new QuorumJudged(P0, 1, 2, 1, 3)),

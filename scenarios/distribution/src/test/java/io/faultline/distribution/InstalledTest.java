@@ -99,6 +99,8 @@ class InstalledTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void itSaysHowToWriteResultsElsewhereIfItCannotWriteThemHere() throws Exception {
         Files.writeString(folder.resolve("out"), "in the way");
         var run = start(folder, home.resolve("faultline").toString(), "run", "three-regions");

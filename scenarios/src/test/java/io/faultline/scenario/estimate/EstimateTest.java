@@ -85,6 +85,7 @@ class EstimateTest {
     }
 
     @Test
+    @Tag("slow")
     void splittingFindsTheExactChance() {
         int runs = PRECISE ? 400 : 60;
         int repetitions = PRECISE ? 60 : 24;

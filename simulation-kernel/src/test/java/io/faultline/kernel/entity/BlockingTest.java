@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What it means to wait for a result.
@@ -145,6 +146,8 @@ class BlockingTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("precision")
     void thousandsMayWaitAtOnce() {
         var simulation = new Simulation(1);
         simulation.within(() -> {

@@ -27,7 +27,7 @@ public final class AddedClasses {
         try (var in = AddedClasses.class.getClassLoader().getResourceAsStream(FOLDER + file)) {
             if (in == null) {
                 throw new IllegalStateException(
-                        "Faultline was not built whole: it lacks " + FOLDER + file);
+                        "this build of Faultline lacks " + FOLDER + file + "; build it again");
             }
             return in.readAllBytes();
         } catch (IOException e) {
