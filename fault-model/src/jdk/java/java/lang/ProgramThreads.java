@@ -164,7 +164,9 @@ public final class ProgramThreads {
                         + "' "
                         + (initialiser.isEmpty()
                                 ? StuckThreads.BUSY
-                                : "needs a class whose static initialiser is blocked on another thread, in " + initialiser.get())
+                                : "needs a class whose static initialiser is blocked on another"
+                                        + " thread, in "
+                                        + initialiser.get())
                         + ", at "
                         + StuckThreads.line(thread);
     }

@@ -28,7 +28,10 @@ public final class Refusal {
                                 .filter(frame -> frame.getModuleName() == null)
                                 .findFirst());
         jvm.refuse(
-                place.map(StackTraceElement::toString).orElse("the JDK") + " " + what(method) + ", which is not supported in virtual time");
+                place.map(StackTraceElement::toString).orElse("the JDK")
+                        + " "
+                        + what(method)
+                        + ", which is not supported in virtual time");
     }
 
     private static String what(String method) {

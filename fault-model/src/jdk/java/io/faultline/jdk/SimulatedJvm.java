@@ -112,7 +112,8 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     static {
         if (!HashCodes.areKnown()) {
             throw new IllegalStateException(
-                    "programs cannot run in virtual time on this JVM, because its object headers differ from those of JDK 25.0.3");
+                    "programs cannot run in virtual time on this JVM, because its object headers"
+                            + " differ from those of JDK 25.0.3");
         }
         HashCodes.fix(Runtime.getRuntime(), 3);
         Initialising.beginWithPrograms();

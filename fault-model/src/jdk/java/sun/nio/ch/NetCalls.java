@@ -53,7 +53,8 @@ public final class NetCalls {
         if (!Descriptors.areOwn()) {
             if (ProgramThreads.anyJvm() != null) {
                 throw new IllegalStateException(
-                        "a static initialiser of the JDK opens a socket, which would be a real one");
+                        "a static initialiser of the JDK opens a socket, which would be a real"
+                                + " one");
             }
             return Net.socket0(ipv6, isStream, reuses, fast);
         }

@@ -22,8 +22,7 @@ public interface GuestJvm {
                             .getMethod("start", Platform.class, ClassLoader.class, Runnable.class)
                             .invoke(null, platform, loader, main);
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(
-                    "programs must run in a JVM with the patched JDK", e);
+            throw new IllegalStateException("programs must run in a JVM with the patched JDK", e);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException(e.getCause());
         } catch (ReflectiveOperationException e) {

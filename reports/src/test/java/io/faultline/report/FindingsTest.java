@@ -81,7 +81,8 @@ class FindingsTest {
         assertThat(summary(List.of(LOSS)))
                 .contains(
                         "  found  from 0.100s: for 4.900s no majority was up & together",
-                        "         to fail on it: never: [\"quorum-loss{permanent}\"]   to accept it: tolerates: [\"quorum-loss{permanent}\"]");
+                        "         to fail on it: never: [\"quorum-loss{permanent}\"]   to accept"
+                                + " it: tolerates: [\"quorum-loss{permanent}\"]");
     }
 
     @Test

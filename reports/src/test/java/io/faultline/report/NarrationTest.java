@@ -59,12 +59,10 @@ class NarrationTest {
     void partsOfSentencesAreLeftOutThatSayNothing() {
         assertThat(said(new FaultHealed(3, "crash"))).isEqualTo("fault 3 ends: crash");
         assertThat(said(new FaultHealed(3, "crash", 2))).isEqualTo("fault 3 #2 ends: crash");
-        assertThat(said(new RoundBroken(7, List.of())))
-                .isEqualTo("barrier round 7 breaks");
+        assertThat(said(new RoundBroken(7, List.of()))).isEqualTo("barrier round 7 breaks");
         assertThat(said(new KeyRead(0, 5, 0, Duration.ZERO, Duration.ZERO))).isEmpty();
         assertThat(said(new KeyRead(0, 5, 1, Duration.ofSeconds(2), Duration.ZERO)))
-                .isEqualTo(
-                        "a client reads a stale value of key 0, 1 write and 2.000s out of date");
+                .isEqualTo("a client reads a stale value of key 0, 1 write and 2.000s out of date");
     }
 
     @Test

@@ -86,13 +86,13 @@ class CatalogueTest {
     @Test
     void aNameThatIsMisspeltIsAskedBack() {
         assertMissing("spilt-brain")
-                .withMessage(
-                        "spilt-brain: no such scenario or file — did you mean 'split-brain'?");
+                .withMessage("spilt-brain: no such scenario or file — did you mean 'split-brain'?");
         assertMissing("anything").withMessageEndingWith("; see './faultline scenario list'");
         assertMissing("luciferase/two-way-cascad").withMessageEndingWith("/two-way-cascade'?");
         assertMissing("two-way-cascade")
                 .withMessage(
-                        "two-way-cascade: no such scenario or file — did you mean 'luciferase/two-way-cascade'?");
+                        "two-way-cascade: no such scenario or file — did you mean"
+                                + " 'luciferase/two-way-cascade'?");
     }
 
     @Test

@@ -58,10 +58,12 @@ class ExpectationsTest {
 
         assertFinding(
                 "{ at: 550ms, status-changed: { partition: P1, to: failed } }",
-                "expected status-changed {partition: P1, to: failed} at 10.550s, but it was observed at 10.600s");
+                "expected status-changed {partition: P1, to: failed} at 10.550s, but it was"
+                        + " observed at 10.600s");
         assertFinding(
                 "{ between: 1s..2s, status-changed: { to: failed } }",
-                "expected status-changed {to: failed} between 11.000s and 12.000s, but it was observed at 10.600s");
+                "expected status-changed {to: failed} between 11.000s and 12.000s, but it was"
+                        + " observed at 10.600s");
     }
 
     @Test
@@ -71,10 +73,13 @@ class ExpectationsTest {
 
         assertFinding(
                 "{ at: 600ms, status-changed: { partition: P1, to: failed } }",
-                "expected status-changed {partition: P1, to: failed} at 10.600s, but there was none; the closest match was status-changed {partition: P1, to: suspected} at 9.000s");
+                "expected status-changed {partition: P1, to: failed} at 10.600s, but there was"
+                    + " none; the closest match was status-changed {partition: P1, to: suspected}"
+                    + " at 9.000s");
         assertFinding(
                 "{ at: 600ms, round-broken: { missing: [P1] } }",
-                "expected round-broken {missing: [P1]} at 10.600s, but there was none; the closest match was round-broken {missing: [P1, P2]} at 10.600s");
+                "expected round-broken {missing: [P1]} at 10.600s, but there was none; the closest"
+                        + " match was round-broken {missing: [P1, P2]} at 10.600s");
         assertFinding("{ paused: {} }", "expected paused, but no paused was observed at all");
     }
 
@@ -95,7 +100,8 @@ class ExpectationsTest {
                 "expected no phase-entered between 11.000s and 11.500s, but there was 1: at"
                         + " 11.000s");
         assertFinding(
-                "{ count: 1, paused: {} }", "expected 1 × paused, but no paused was observed at all");
+                "{ count: 1, paused: {} }",
+                "expected 1 × paused, but no paused was observed at all");
     }
 
     @Test
@@ -131,7 +137,8 @@ class ExpectationsTest {
 
         assertOutOfOrder(
                 "[{ status-changed: { to: failed } }, { phase-entered: {} }]",
-                "expected phase-entered after status-changed {to: failed} at 10.300s, but it was observed only at 10.200s");
+                "expected phase-entered after status-changed {to: failed} at 10.300s, but it was"
+                        + " observed only at 10.200s");
         assertOutOfOrder(
                 "[{ status-changed: { to: suspected } }, { paused: {} }]",
                 "expected paused after status-changed {to: suspected} at 10.100s, but it was never"

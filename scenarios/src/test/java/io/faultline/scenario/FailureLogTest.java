@@ -146,7 +146,8 @@ class FailureLogTest {
     void datesCountFromTheFirstOfThem(String down, String up, String later) throws IOException {
         var log = "node,down,up\nn3,%s,%s\nn1,%s,\n".formatted(down, up, later);
         assertThat(outages(log)).isEqualTo("n3 0ms..3s, n1 7500ms");
-        assertThat(remarks).anyMatch(it -> it.contains("at 2005-06-21T10:54:00Z; set 'start' to change this"));
+        assertThat(remarks)
+                .anyMatch(it -> it.contains("at 2005-06-21T10:54:00Z; set 'start' to change this"));
     }
 
     @Test
@@ -173,7 +174,10 @@ class FailureLogTest {
         assertThat(refusal(log, "log.csv"))
                 .singleElement()
                 .asString()
-                .startsWith("log.csv:2:4: cannot parse the time '" + time + "'; a time must be a number")
+                .startsWith(
+                        "log.csv:2:4: cannot parse the time '"
+                                + time
+                                + "'; a time must be a number")
                 .endsWith("2005-06-21 10:54 (and likewise for 2 999 more values)");
     }
 
@@ -181,9 +185,12 @@ class FailureLogTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "node;down;up\\nn3;1.234;|'1.234' is ambiguous: the separator may mark decimals or thousands",
-                "node,down,up\\nn3,\"1,234\",|'1,234' is ambiguous: the separator may mark decimals or thousands",
-                "node;down;up\\nn3;1,5;2.5|'1,5' is ambiguous: the separator may mark decimals or thousands",
+                "node;down;up\\nn3;1.234;|'1.234' is ambiguous: the separator may mark decimals or"
+                        + " thousands",
+                "node,down,up\\nn3,\"1,234\",|'1,234' is ambiguous: the separator may mark decimals"
+                        + " or thousands",
+                "node;down;up\\nn3;1,5;2.5|'1,5' is ambiguous: the separator may mark decimals or"
+                        + " thousands",
                 "node,down,up\\nn3,1.11935E+09,|'1.11935E+09' has lost its last digits",
                 "node,down,up\\nn3,5,2005-06-21|some times are dates and others are not",
                 "node,down,up\\nn3,5\\nn1,6|this line has 2 values, but there are 3 columns",
@@ -191,8 +198,10 @@ class FailureLogTest {
                 "node,down,up\\nn3,20050621,20050622|'20050621' may be a date or a number of"
                         + " seconds",
                 "node,down,up\\nn3,38524.45417,38524.5|'38524.45417' may be a spreadsheet date",
-                "node,down,up\\nn3,01/02/2024,|'01/02/2024' is ambiguous: the day or the month may come first",
-                "node,down,up\\nn3,5/13/2024,13/5/2024|'5/13/2024' is ambiguous: the day or the month may come first",
+                "node,down,up\\nn3,01/02/2024,|'01/02/2024' is ambiguous: the day or the month may"
+                        + " come first",
+                "node,down,up\\nn3,5/13/2024,13/5/2024|'5/13/2024' is ambiguous: the day or the"
+                        + " month may come first",
                 "node,down,up\\n|has no rows below the header",
                 "server,begun\\nn3,5|no column is named 'down'",
                 "n3,5,8|no column is named 'node' and 'down'",
@@ -211,13 +220,15 @@ class FailureLogTest {
         assertThat(outages(log)).isEqualTo("n0 5s..8s, n1 6s..7s, n0 9s..10s");
         assertThat(remarks)
                 .containsExactly(
-                        "log.csv: 2 hosts are mapped to nodes in order of appearance, so 'db-02' is n0");
+                        "log.csv: 2 hosts are mapped to nodes in order of appearance, so 'db-02' is"
+                                + " n0");
         var file = "{ name: log.csv, hosts: { db-01: n1, db-02: n5 } }";
         assertThat(outages(log.getBytes(StandardCharsets.UTF_8), file))
                 .isEqualTo("n5 5s..8s, n1 6s..7s, n5 9s..10s");
         assertThat(refusal(log, "{ name: log.csv, hosts: { db-01: n1 } }"))
                 .containsExactly(
-                        "log.csv:2:1: the host 'db-02' is not mapped to a node; add it to 'hosts' (and likewise for 1 more value)");
+                        "log.csv:2:1: the host 'db-02' is not mapped to a node; add it to 'hosts'"
+                                + " (and likewise for 1 more value)");
         assertThat(refusal("node,down\na,1\nb,1\nc,1\nd,1\ne,1\nf,1\ng,1\nh,1\n", "log.csv"))
                 .containsExactly(
                         "log.csv:8:1: the system has only 6 nodes (this file has 8 hosts)");
@@ -226,8 +237,7 @@ class FailureLogTest {
     @Test
     void columnsThatMeanNothingAreNamedOnce() throws IOException {
         outages("node,down,up,reason,ticket\nn3,5,8,disk,1\nn1,12,14,power,2\n");
-        assertThat(remarks)
-                .containsExactly("log.csv: ignored the columns 'reason', 'ticket'");
+        assertThat(remarks).containsExactly("log.csv: ignored the columns 'reason', 'ticket'");
     }
 
     @Test
@@ -250,10 +260,12 @@ class FailureLogTest {
         assertThat(refusal).hasSize(21);
         assertThat(refusal.getFirst())
                 .isEqualTo("log.csv:2:1: outages[0]: up must not be earlier than down");
-        assertThat(refusal.getLast()).isEqualTo("log.csv: and 6 980 more; fix the errors above first");
+        assertThat(refusal.getLast())
+                .isEqualTo("log.csv: and 6 980 more; fix the errors above first");
         assertThat(refusal("node,down\n" + "n1,200\n".repeat(9), "log.csv"))
                 .containsExactly(
-                        "log.csv:2:1: 200s is after the end of the run at 110s; the same applies to 8 more outages; use 'during' instead of 'at' to end them all");
+                        "log.csv:2:1: 200s is after the end of the run at 110s; the same applies to"
+                                + " 8 more outages; use 'during' instead of 'at' to end them all");
     }
 
     /// As that of the Los Alamos National Laboratory: nine years, thousands of nodes, times since
@@ -292,7 +304,8 @@ class FailureLogTest {
     void theNameOfAColumnAndTheScenarioDoNotContradictEachOther() throws IOException {
         assertThat(refusal("node,down_ms,up_ms\nn3,5,8\n", "{ name: log.csv, unit: us }"))
                 .containsExactly(
-                        "log.csv: the column 'down_ms' is in ms, but the scenario says us; remove one of them");
+                        "log.csv: the column 'down_ms' is in ms, but the scenario says us; remove"
+                                + " one of them");
     }
 
     @Test

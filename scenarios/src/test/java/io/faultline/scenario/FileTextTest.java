@@ -98,7 +98,9 @@ class FileTextTest {
                                 .allMatch(problem ->
                                         problem.toString()
                                                 .contains(
-                                                        "if this file was moved out of its project, run the command in the project directory")));
+                                                        "if this file was moved out of its project,"
+                                                                + " run the command in the project"
+                                                                + " directory")));
     }
 
     @Test

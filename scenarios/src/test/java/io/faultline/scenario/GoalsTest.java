@@ -157,9 +157,12 @@ class GoalsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "views-agree|handlers: { A: n0, B: n3 }|handlers: { A: n0 }|at least two handlers in protocol.handlers",
-                "rounds-complete|barrier: { timeout: 2s, work: 300ms, onDeadline: proceed }||a barrier in protocol.barrier",
-                "throughput-restored|workload: { rate: 50/s, service: 2ms }||client operations in workload",
+                "views-agree|handlers: { A: n0, B: n3 }|handlers: { A: n0 }|at least two handlers"
+                        + " in protocol.handlers",
+                "rounds-complete|barrier: { timeout: 2s, work: 300ms, onDeadline: proceed }||a"
+                        + " barrier in protocol.barrier",
+                "throughput-restored|workload: { rate: 50/s, service: 2ms }||client operations in"
+                        + " workload",
             })
     void whatMeansNothingInASystemIsRefused(String goal, String with, String without, String why) {
         var yaml =

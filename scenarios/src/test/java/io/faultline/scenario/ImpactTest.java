@@ -89,7 +89,8 @@ class ImpactTest {
                 .containsExactly(
                         "  fault             detected  service back     shards  down for  failed",
                         "  crash n1 for 20s  no        when fault ends  1 of 4  20s       20",
-                        "  availability 95 %; longest outage 20s (SLO 1s exceeded); 20 requests failed; no data lost");
+                        "  availability 95 %; longest outage 20s (SLO 1s exceeded); 20 requests"
+                                + " failed; no data lost");
     }
 
     @Test
@@ -272,7 +273,8 @@ class ImpactTest {
         assertThat(found(result, "outage"))
                 .extracting(Finding::sentence)
                 .containsExactly(
-                        "P1 was unavailable for 20.000s, and 20 requests failed; the SLO is 19.000s");
+                        "P1 was unavailable for 20.000s, and 20 requests failed; the SLO is"
+                                + " 19.000s");
         assertThat(result.verdict().exitCode()).isEqualTo(3);
         run(crash + "expect: { never: [anything], slo: 20s }").mustHold();
     }

@@ -46,7 +46,9 @@ class LivenessTest {
 
         assertThat(judged("20s", crash.formatted("3s")))
                 .returns(Answer.VIOLATED, Judgement::answer)
-                .satisfies(j -> assertThat(j.finding()).contains("13.000s (the start of the verify phase)"));
+                .satisfies(j ->
+                        assertThat(j.finding())
+                                .contains("13.000s (the start of the verify phase)"));
         assertThat(judged("20s", crash.formatted("10s"))).returns(Answer.HELD, Judgement::answer);
     }
 
@@ -94,7 +96,8 @@ class LivenessTest {
                         """);
 
         assertThat(judged.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(judged.finding()).contains("the goal is not checked: 2 of 5 shards; P1, P2, P3 are");
+        assertThat(judged.finding())
+                .contains("the goal is not checked: 2 of 5 shards; P1, P2, P3 are");
     }
 
     @Test

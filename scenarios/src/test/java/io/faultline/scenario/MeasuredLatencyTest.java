@@ -114,7 +114,8 @@ class MeasuredLatencyTest {
                         + "|ms|has 2 columns; choose one, as in empirical(FILE,ms,column=latency)",
                 "start_ms,latency\\n1000,12\\n2000,13"
                         + "|ms|has 2 columns; choose one, as in empirical(FILE,ms,column=latency)",
-                "a,when\\n1,1465886399\\n2,1465886400|ms,column=when|the column 'when' contains timestamps",
+                "a,when\\n1,1465886399\\n2,1465886400|ms,column=when|the column 'when' contains"
+                        + " timestamps",
                 "timestamp\\n1000\\n2000|ms|the column 'timestamp' contains timestamps",
                 "1465886399\\n1465886400|ms|its only column contains timestamps",
                 "latency_s\\n0.012|ms|the column 'latency_s' is in s, but the scenario says ms",
@@ -136,7 +137,8 @@ class MeasuredLatencyTest {
     void aWorkbookIsCalledOneWhateverItsName() throws IOException {
         Files.write(folder.resolve("rtt.csv"), new byte[] {'P', 'K', 3, 4, 20, 0, 6, 0});
         var message =
-                "rtt.csv is not text; it is a workbook or another ZIP archive; save the sheet as CSV";
+                "rtt.csv is not text; it is a workbook or another ZIP archive; save the sheet as"
+                        + " CSV";
         assertThat(refusal("{ latency: empirical(rtt.csv) }")).isEqualTo(message);
         assertThat(refusal("{ roundTrips: rtt.csv }")).isEqualTo(message);
     }
@@ -187,10 +189,7 @@ class MeasuredLatencyTest {
         write("ping.txt", text.toString());
         assertThat(latency("empirical(ping.txt)"))
                 .isEqualTo(new Empirical(List.of(10e6, 11e6, 15.5e6)));
-        assertThat(remarks)
-                .singleElement()
-                .asString()
-                .endsWith("so each time is halved (3 times)");
+        assertThat(remarks).singleElement().asString().endsWith("so each time is halved (3 times)");
     }
 
     @Test
@@ -203,7 +202,8 @@ class MeasuredLatencyTest {
         assertThat(latency.quantile(0.76)).isEqualTo(latency.max());
         assertThat(refusal("{ latency: empirical(plain.hlog) }"))
                 .isEqualTo(
-                        "plain.hlog: an HdrHistogram log does not record its unit; specify it, as in empirical(rtt.hlog,us)");
+                        "plain.hlog: an HdrHistogram log does not record its unit; specify it, as"
+                                + " in empirical(rtt.hlog,us)");
         log("tagged.hlog", "reads");
         assertThat(latency("empirical(tagged.hlog,us,tag=reads)")).isEqualTo(latency);
         assertThat(refusal("{ latency: \"empirical(tagged.hlog,us)\" }"))
@@ -249,7 +249,8 @@ class MeasuredLatencyTest {
         write("cut.hlog", second.substring(0, 50));
         assertThat(refusal("{ latency: \"empirical(cut.hlog,us)\" }"))
                 .isEqualTo(
-                        "cut.hlog: has no complete HdrHistogram interval; the first invalid line is 1");
+                        "cut.hlog: has no complete HdrHistogram interval; the first invalid line is"
+                                + " 1");
     }
 
     private void log(String name, String tag) throws FileNotFoundException {
@@ -273,7 +274,8 @@ class MeasuredLatencyTest {
         write("rtt.csv", "latency\n" + "12\n".repeat(5));
         assertThat(refusal("{ latency: empirical(rtt.csv) }"))
                 .isEqualTo(
-                        "rtt.csv: line 2: '12' has no unit; name the column latency_ms, or write empirical(FILE,ms) (and likewise for 4 more values)");
+                        "rtt.csv: line 2: '12' has no unit; name the column latency_ms, or write"
+                                + " empirical(FILE,ms) (and likewise for 4 more values)");
         assertThat(refusal("{ latency: empirical(no.csv) }")).isEqualTo("no such file: no.csv");
         assertThat(refusal("{ latency: \"empirical(rtt.csv,weeks)\" }"))
                 .isEqualTo("rtt.csv: unknown unit 'weeks'; known: ns, us, ms, s, min");

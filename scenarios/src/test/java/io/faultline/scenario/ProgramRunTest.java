@@ -120,7 +120,8 @@ class ProgramRunTest {
         assertThat(run.summary()).contains("talkers: programs run until the first fault, two");
         assertThat(run.falseStart().orElseThrow().sentence())
                 .matches(
-                        "two exited at 4\\.0+\\d*s with exit code 1: Exception in thread \"main\" java.lang.IllegalStateException: no config");
+                        "two exited at 4\\.0+\\d*s with exit code 1: Exception in thread \"main\""
+                                + " java.lang.IllegalStateException: no config");
         assertThat(beginner.observed("{ by: two, program-exited: { code: 1 } }").run().held())
                 .isTrue();
         var other = beginner.observed("{ by: one, program-exited: { code: 0 } }").run();

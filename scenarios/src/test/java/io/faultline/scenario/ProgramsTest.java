@@ -190,36 +190,44 @@ class ProgramsTest {
         var programs = REST + "programs: { classPath: lib/*, zk1: { main: ";
         refuses(
                 programs + "org.acme.Sever } }",
-                "programs.yaml:5:44: there is no class 'org.acme.Sever' on the class path — did you mean 'org.acme.Server'?");
+                "programs.yaml:5:44: there is no class 'org.acme.Sever' on the class path — did you"
+                        + " mean 'org.acme.Server'?");
         refuses(
                 programs + "java.lang.Object } }",
                 "programs.yaml:5:44: the class 'java.lang.Object' has no main method");
         Files.writeString(folder.resolve("lib/server.jar"), "not found");
         refuses(
                 programs + "org.acme.Server } }",
-                "programs.yaml:5:24: classPath names 'lib/server.jar', which is not a valid jar: zip END header not found");
+                "programs.yaml:5:24: classPath names 'lib/server.jar', which is not a valid jar:"
+                        + " zip END header not found");
     }
 
     @Test
     void whatIsWrongIsNamedWithItsPlace() {
         refuses(
                 REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
-                "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries, preemptEvery, stepTime, enableAssertions — did you mean 'classPath'?");
+                "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"
+                        + " preemptEvery, stepTime, enableAssertions — did you mean 'classPath'?");
         refuses(
                 REST + "programs: { zk1: { like: zk2 } }",
-                "programs.yaml:5:11: programs: 'like' of zk1 must name a program; got 'zk2'; known: zk1");
+                "programs.yaml:5:11: programs: 'like' of zk1 must name a program; got 'zk2'; known:"
+                        + " zk1");
         refuses(
                 REST + "programs: { zk1: { like: zk1 } }",
                 "programs.yaml:5:11: programs: zk1 inherits from itself through 'like'");
         refuses(
                 REST + "programs: { zk1: { main: SERVER }, Client: { main: Client } }",
-                "programs.yaml:5:11: programs: a program's name is its hostname and must consist of lower-case letters, digits and dashes; got 'Client'");
+                "programs.yaml:5:11: programs: a program's name is its hostname and must consist of"
+                        + " lower-case letters, digits and dashes; got 'Client'");
         refuses(
                 REST + "programs: { zk1: {} }",
-                "programs.yaml:5:18: zk1: a program must have main (a fully qualified class name), like (another program), or a single jar with a Main-Class as its classPath");
+                "programs.yaml:5:18: zk1: a program must have main (a fully qualified class name),"
+                        + " like (another program), or a single jar with a Main-Class as its"
+                        + " classPath");
         refuses(
                 REST + "programs: { zk1: { main: SERVER } }\ntopology: { partitions: 3 }",
-                "programs.yaml:6:25: a scenario with programs must not have shards; remove 'partitions'");
+                "programs.yaml:6:25: a scenario with programs must not have shards; remove"
+                        + " 'partitions'");
         refuses(
                 (REST
                                 + "programs: { zk1: { main: SERVER } }\n"
@@ -245,6 +253,7 @@ class ProgramsTest {
                                 + "topology: { partitions: 0, nodes: 1 }")
                         .replace("/v2", "/v1")
                         .replace("zk1]", "n0]"),
-                "programs.yaml:5:1: 'programs' requires faultline/v2, but this file is faultline/v1; run './faultline upgrade' to convert it to faultline/v2");
+                "programs.yaml:5:1: 'programs' requires faultline/v2, but this file is"
+                        + " faultline/v1; run './faultline upgrade' to convert it to faultline/v2");
     }
 }

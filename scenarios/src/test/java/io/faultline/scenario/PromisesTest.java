@@ -36,7 +36,8 @@ class PromisesTest {
         assertThat(verdict.exitCode()).isEqualTo(1);
         assertThat(judgement(verdict, "redistribution-at-rest"))
                 .isEqualTo(
-                        "VIOLATED: at 0.650s: the entities of P1 were redistributed with operations still in flight on 1 shard");
+                        "VIOLATED: at 0.650s: the entities of P1 were redistributed with operations"
+                                + " still in flight on 1 shard");
     }
 
     @Test
@@ -54,7 +55,9 @@ class PromisesTest {
 
         assertThat(verdict.exitCode()).isEqualTo(2);
         assertThat(judgement(verdict, "breaks redistribution-at-rest"))
-                .isEqualTo("INCONCLUSIVE: the guarantee held, so the run did not show the expected violation");
+                .isEqualTo(
+                        "INCONCLUSIVE: the guarantee held, so the run did not show the expected"
+                                + " violation");
     }
 
     @Test

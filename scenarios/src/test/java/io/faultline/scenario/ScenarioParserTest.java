@@ -71,7 +71,8 @@ class ScenarioParserTest {
                         assertThat(e.problems())
                                 .extracting(Problem::message)
                                 .containsOnly(
-                                        "'message-lost' requires recorded messages, but observe.messages is false")
+                                        "'message-lost' requires recorded messages, but"
+                                                + " observe.messages is false")
                                 .hasSize(2));
     }
 
@@ -258,7 +259,8 @@ class ScenarioParserTest {
     void wrongSettingsAreSaidWithTheOption() {
         assertThat(refusal(Map.of("protocol.detector.suspct", "3s")))
                 .contains(
-                        "--set protocol.detector.suspct=3s: 'detector' requires 'kind'; known: heartbeat-timeout");
+                        "--set protocol.detector.suspct=3s: 'detector' requires 'kind'; known:"
+                                + " heartbeat-timeout");
         assertThat(refusal(Map.of("topology.partition", "3")))
                 .startsWith("--set topology.partition=3: unknown key 'partition'; 'topology' takes")
                 .endsWith("did you mean 'partitions'?");
@@ -268,19 +270,24 @@ class ScenarioParserTest {
                                 + " 1m");
         assertThat(refusal(Map.of("phases.chaos", "")))
                 .isEqualTo(
-                        "--set phases.chaos=: 'chaos' has no value; give it one, or remove the key");
+                        "--set phases.chaos=: 'chaos' has no value; give it one, or remove the"
+                                + " key");
         assertThat(refusal(Map.of("faults[0].at", "3s")))
                 .startsWith("--set faults[0].at=3s: 'faults' is a mapping and cannot be indexed");
         assertThat(refusal(Map.of("name.first", "x")))
-                .isEqualTo("--set name.first=x: 'name' is a single value and has no nested settings");
-        assertThat(refusal(Map.of("topology..x", "3"))).contains("'topology..x' is not a valid path");
+                .isEqualTo(
+                        "--set name.first=x: 'name' is a single value and has no nested settings");
+        assertThat(refusal(Map.of("topology..x", "3")))
+                .contains("'topology..x' is not a valid path");
         assertThat(refusal(Map.of("seeed", "3"))).endsWith("— did you mean 'seed'?");
         assertThat(refusal(Map.of("seed", "[3"))).startsWith("--set seed=[3: not valid YAML");
         assertThat(refusal(EVERYTHING, Map.of("faults[7].at", "3s")))
                 .isEqualTo(
-                        "--set faults[7].at=3s: 'faults' has 7 entries, indexed from 0; there is no [7]");
+                        "--set faults[7].at=3s: 'faults' has 7 entries, indexed from 0; there is no"
+                                + " [7]");
         assertThat(refusal(EVERYTHING, Map.of("faults.at", "3s")))
-                .isEqualTo("--set faults.at=3s: 'faults' is a list and requires an index: faults[0]");
+                .isEqualTo(
+                        "--set faults.at=3s: 'faults' is a list and requires an index: faults[0]");
         assertThat(refusal(EVERYTHING, Map.of("suspct", "3s"))).endsWith("mean 'suspect'?");
     }
 

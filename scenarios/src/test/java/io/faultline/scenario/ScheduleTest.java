@@ -273,7 +273,9 @@ class ScheduleTest {
         assertThat(refusal("- every: 0ms\n" + LOSS))
                 .endsWith("every: the period must be longer than 0");
         assertThat(refusal("- every: 20s\n" + LOSS))
-                .endsWith("every 20s never fires in a window of 20s; the period must be shorter than the window");
+                .endsWith(
+                        "every 20s never fires in a window of 20s; the period must be shorter than"
+                                + " the window");
         assertThat(refusal("- every: 1us\n" + LOSS))
                 .endsWith("this fault would be injected 20000000 times; the limit is 1000000");
         assertThat(refusal("- renewal: { between: 1us, repair: 1us }\n" + LOSS))
@@ -283,8 +285,7 @@ class ScheduleTest {
         assertThat(refusal("- every: 2s\n  within: 10s..40s\n" + LOSS))
                 .endsWith("40s is after the end of the run at 30s");
         assertThat(refusal("- every: 2s\n  within: 20s..25s\n" + LOSS))
-                .endsWith(
-                        "a fault must begin before chaos ends at 20s; got 20s");
+                .endsWith("a fault must begin before chaos ends at 20s; got 20s");
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> scenario(1, "- after: { node-crushed: {} }\n" + LOSS))
                 .withMessageContaining("node-crashed");

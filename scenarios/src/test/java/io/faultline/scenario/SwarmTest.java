@@ -297,7 +297,8 @@ class SwarmTest {
     @Test
     void mistakesAreSaid() {
         assertMistake("{ kinds: [crsh] }", "unknown fault 'crsh'", "did you mean 'crash'");
-        assertMistake("{ kinds: [crash], without: [crash] }", "at least one kind of fault must remain");
+        assertMistake(
+                "{ kinds: [crash], without: [crash] }", "at least one kind of fault must remain");
         assertMistake("{ faults: 0 }", "faults must be between");
         assertMistake("{ shake: true, faults: -1 }", "faults must be between");
         assertMistake("{ replace: true, shake: true }", "replace and shake must not both be true");

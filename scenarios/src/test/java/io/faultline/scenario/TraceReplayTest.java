@@ -115,13 +115,12 @@ class TraceReplayTest {
                 .startsWith("crashes.csv:2:1: this line has 2 values, but there are 3 columns");
         assertThat(refusal("node,crash,up\nn3,5s,6s\n"))
                 .startsWith(
-                        "crashes.csv:1:1: no column is named 'down'; the first line must name the columns: node,down,up");
+                        "crashes.csv:1:1: no column is named 'down'; the first line must name the"
+                                + " columns: node,down,up");
         assertThat(refusal("node,down,node\nn3,5s,n4\n"))
                 .startsWith("crashes.csv:1:11: duplicate column 'node'");
-        assertThat(refusal("# nothing\n"))
-                .startsWith("crashes.csv: is empty; it must begin with");
-        assertThat(refusal("node,down\n"))
-                .startsWith("crashes.csv: has no rows below the header");
+        assertThat(refusal("# nothing\n")).startsWith("crashes.csv: is empty; it must begin with");
+        assertThat(refusal("node,down\n")).startsWith("crashes.csv: has no rows below the header");
         assertThat(refusal("node,down\nn1,60s\n"))
                 .startsWith("crashes.csv:2:1: a fault must begin before chaos ends");
         assertThat(refusal("node,down\nn1,90s\n"))
@@ -154,7 +153,8 @@ class TraceReplayTest {
         } catch (ScenarioException e) {
             assertThat(e.getMessage())
                     .startsWith(
-                            "typed:8:28: 'crashes.csv' cannot be resolved, because this scenario was not read from a file");
+                            "typed:8:28: 'crashes.csv' cannot be resolved, because this scenario"
+                                    + " was not read from a file");
         }
     }
 

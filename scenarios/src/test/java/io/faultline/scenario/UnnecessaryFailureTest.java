@@ -48,7 +48,8 @@ class UnnecessaryFailureTest {
                     assertThat(judgement.name()).isEqualTo("no-unnecessary-failure");
                     assertThat(judgement.finding())
                             .isEqualTo(
-                                    "at 1.900s: P1 was declared failed, but came back on its own 100ms later, before its recovery had helped");
+                                    "at 1.900s: P1 was declared failed, but came back on its own"
+                                            + " 100ms later, before its recovery had helped");
                 });
     }
 

@@ -126,6 +126,7 @@ class InputTest {
         var pace = pace(Map.of(12 * MS, 1, 41 * MS, -9));
         assertThatThrownBy(() -> pace.runUntil(simulation, ms(100), orders))
                 .hasMessageEndingWith(
-                        "replay with: the same model and seed 1, using Input.repeat with the 2 values received from other threads");
+                        "replay with: the same model and seed 1, using Input.repeat with the 2"
+                                + " values received from other threads");
     }
 }

@@ -663,6 +663,7 @@ class SimulationTest {
         simulation.within(() -> simulation.post(() -> simulation.reseed(8)));
         assertThatThrownBy(simulation::run)
                 .hasRootCauseInstanceOf(IllegalStateException.class)
-                .hasStackTraceContaining("Simulation.reseed must be called between two parts of a run");
+                .hasStackTraceContaining(
+                        "Simulation.reseed must be called between two parts of a run");
     }
 }

@@ -240,7 +240,8 @@ class SuspensionMechanismTest {
                 .isInstanceOf(SimulationException.class)
                 .hasMessageContainingAll(
                         "in guard.enter(true, 5): ",
-                        "the event is blocked on a monitor held by a suspended event: guard.enter(true, 10) waits for the end of its sleep since");
+                        "the event is blocked on a monitor held by a suspended event:"
+                                + " guard.enter(true, 10) waits for the end of its sleep since");
         assertThat(simulation.run().ending()).isEqualTo(Outcome.Ending.INTERRUPTED);
     }
 
@@ -285,7 +286,8 @@ class SuspensionMechanismTest {
                             }
                         })
                 .hasMessageContaining(
-                        "the event is blocked on a monitor held by the code that runs the simulation:");
+                        "the event is blocked on a monitor held by the code that runs the"
+                                + " simulation:");
     }
 
     @Test
@@ -298,8 +300,7 @@ class SuspensionMechanismTest {
             guard.lock(5);
         });
         assertThatThrownBy(simulation::run)
-                .hasMessageContaining(
-                        "the event is blocked on a lock held by a suspended event:");
+                .hasMessageContaining("the event is blocked on a lock held by a suspended event:");
     }
 
     @ParameterizedTest

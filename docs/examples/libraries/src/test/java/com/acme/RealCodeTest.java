@@ -30,7 +30,8 @@ import java.util.stream.LongStream;
 @Tag("libraries")
 class RealCodeTest {
 
-    private static final int SEEDS = Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 100 : 1);
+    private static final int SEEDS =
+            Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 100 : 1);
 
     @TempDir private Path folder;
 

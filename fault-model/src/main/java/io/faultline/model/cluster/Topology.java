@@ -79,7 +79,10 @@ public record Topology(
         }
         if (regions.size() > hosts) {
             throw new IllegalArgumentException(
-                    "regions must have at most one entry per node (" + hosts + "); got " + regions.size());
+                    "regions must have at most one entry per node ("
+                            + hosts
+                            + "); got "
+                            + regions.size());
         }
         Require.atLeast(1, "zones", zones);
         Require.atLeast(1, "racks", racks);

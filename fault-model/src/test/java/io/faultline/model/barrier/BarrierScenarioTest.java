@@ -421,7 +421,8 @@ class BarrierScenarioTest {
     void roundsThatWouldRepeatAtOneInstantAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Settings.of(3).withBarrier(new Constant(0)))
-                .withMessageStartingWith("at least one of work, gap and poll must be longer than 0");
+                .withMessageStartingWith(
+                        "at least one of work, gap and poll must be longer than 0");
     }
 
     // Rounds that go on without who is missing.

@@ -148,7 +148,8 @@ class ProbeTest {
                                 new Gossip(1, GossipStyle.PUSH, silence(), Members.NODES),
                                 Connections.Verdict.SUSPECTED,
                                 new Constant(0)))
-                .hasMessageContaining("verdict: suspected requires silence to be a heartbeat or probe detector");
+                .hasMessageContaining(
+                        "verdict: suspected requires silence to be a heartbeat or probe detector");
     }
 
     private static HeartbeatTimeout silence() {

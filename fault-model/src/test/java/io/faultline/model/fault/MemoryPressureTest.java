@@ -110,6 +110,8 @@ class MemoryPressureTest {
                 .withMessage("memory-pressure must specify nodes");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new MemoryPressure(N1, HALF, Settings.millis(0)))
-                .withMessage("pause must be longer than 0, because the share of time is spent in pauses");
+                .withMessage(
+                        "pause must be longer than 0, because the share of time is spent in"
+                                + " pauses");
     }
 }

@@ -81,7 +81,8 @@ class RolesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> rule(Optional.empty()))
                 .withMessage(
-                        "a role must set listensOn (a port) or printed (a line of output) to identify its programs");
+                        "a role must set listensOn (a port) or printed (a line of output) to"
+                                + " identify its programs");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> rule(Optional.of(70_000)))
                 .withMessage("listensOn must be a port from 1 to 65535; got 70000");

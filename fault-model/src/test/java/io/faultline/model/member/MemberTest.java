@@ -583,7 +583,8 @@ class MemberTest {
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> members("declaredFailed", Optional.empty()))
-                .withMessage("members must set at least one of declaredFailed, noQuorum and leaseOver");
+                .withMessage(
+                        "members must set at least one of declaredFailed, noQuorum and leaseOver");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> members("declaredFailed", Optional.of(Reaction.PAUSE)))
                 .withMessageContaining("pause applies only to noQuorum");

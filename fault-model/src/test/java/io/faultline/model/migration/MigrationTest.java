@@ -247,7 +247,9 @@ class MigrationTest {
     void whatCannotWorkIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Migrate(0, P1, P1))
-                .withMessage("a bucket must migrate to a different shard; got P1 as both source and destination");
+                .withMessage(
+                        "a bucket must migrate to a different shard; got P1 as both source and"
+                                + " destination");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Migrations.of(2, 0, "total", Duration.ofMillis(99)))
                 .withMessage("total must not be shorter than phase");

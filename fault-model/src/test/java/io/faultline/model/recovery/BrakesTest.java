@@ -261,6 +261,8 @@ class BrakesTest {
                 .withMessage("perNode must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings().recovery("contention", Contention.COLLIDE))
-                .withMessage("contention must be queue if brakes is set, because throttled recoveries wait in a queue");
+                .withMessage(
+                        "contention must be queue if brakes is set, because throttled recoveries"
+                                + " wait in a queue");
     }
 }

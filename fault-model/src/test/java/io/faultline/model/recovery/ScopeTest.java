@@ -117,6 +117,8 @@ class ScopeTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () -> system(ROLLING).recovery("strategy", new Noop(Settings.millis(1))))
-                .withMessageContaining("recovery.scope must not be combined with migration; it applies only to strategies that move entities");
+                .withMessageContaining(
+                        "recovery.scope must not be combined with migration; it applies only to"
+                                + " strategies that move entities");
     }
 }

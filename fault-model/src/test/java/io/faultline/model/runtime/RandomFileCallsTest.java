@@ -43,7 +43,8 @@ import java.util.stream.IntStream;
 @Tag("programs")
 class RandomFileCallsTest {
 
-    private static final int SEEDS = Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 20 : 3);
+    private static final int SEEDS =
+            Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 20 : 3);
 
     private static final NodeId NODE = new NodeId("n0");
     private static final Selector HERE = Selector.of(NODE);

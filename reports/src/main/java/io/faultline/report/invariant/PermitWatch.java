@@ -137,7 +137,8 @@ final class PermitWatch {
                     if (judged.inProgress() != holding.size() + waiters) {
                         breaches.add(
                                 entry,
-                                "recoveries counted as in progress: %s; holding a permit: %s; waiting for one: %s",
+                                "recoveries counted as in progress: %s; holding a permit: %s;"
+                                        + " waiting for one: %s",
                                 judged.inProgress(),
                                 holding.size(),
                                 waiting.size());

@@ -229,12 +229,17 @@ class HealthMapTest {
                 .contains("f-paused s-none", "P2 actually paused,")
                 .contains("f-cut-off s-none", "P3 actually cut off,");
         assertThat(legend(drawing))
-                .contains("actually crashed", "actually stopped", "actually paused", "actually cut off");
+                .contains(
+                        "actually crashed",
+                        "actually stopped",
+                        "actually paused",
+                        "actually cut off");
     }
 
     @Test
     void theLegendHasOnlyWhatThereIs() {
-        assertThat(legend(draw())).containsExactly("considered healthy", "suspected", "declared failed");
+        assertThat(legend(draw()))
+                .containsExactly("considered healthy", "suspected", "declared failed");
     }
 
     @Test
@@ -264,7 +269,8 @@ class HealthMapTest {
         var drawing = draw();
 
         assertThat(texts(drawing.svg())).contains("quorum", "quorum, A", "quorum, B");
-        assertThat(drawing.svg()).contains("B considered the quorum lost, 3.000s to 7.000s (4.000s)");
+        assertThat(drawing.svg())
+                .contains("B considered the quorum lost, 3.000s to 7.000s (4.000s)");
         assertThat(drawing.csv()).contains("quorum of B,,,,status,lost,3000000000,7000000000\n");
         assertThat(legend(drawing)).contains("quorum considered lost");
     }
@@ -367,7 +373,9 @@ class HealthMapTest {
         assertThat(texts(drawing.svg())).contains("view", "view 2", "view 3");
         assertThat(drawing.svg())
                 .contains("<title>view 2: 4 members; left: n0, 5.000s to 9.000s (4.000s)</title>")
-                .contains("<title>view 3: 5 members; joined: n0, 9.000s to 20.000s (11.000s)</title>");
+                .contains(
+                        "<title>view 3: 5 members; joined: n0, 9.000s to 20.000s"
+                                + " (11.000s)</title>");
         assertThat(drawing.csv()).contains("members,,,,view,2 with 4,5000000000,9000000000\n");
     }
 

@@ -122,7 +122,8 @@ class TimelineTest {
         assertThat(rows.get(0).get("story").stringValue()).isEqualTo("unaffected");
         assertThat(rows.get(0).get("who").stringValue()).isEqualTo("P0–P9 P100–P149");
         assertThat(rows.get(1).get("story").stringValue())
-                .isEqualTo("crashed, still down at the end, declared failed, still failed at the end");
+                .isEqualTo(
+                        "crashed, still down at the end, declared failed, still failed at the end");
         assertThat(rows.get(1).get("members")).hasSize(2 * 90);
     }
 

@@ -31,7 +31,8 @@ class AbandonedTest {
         assertThat(found)
                 .extracting(Finding::inShort)
                 .containsExactly(
-                        "P3 is down at the end of the run, and nothing would detect it (abandoned since 1.000s)");
+                        "P3 is down at the end of the run, and nothing would detect it (abandoned"
+                                + " since 1.000s)");
         assertThat(Finding.grave(found, found.getFirst().to())).isEqualTo(found);
     }
 

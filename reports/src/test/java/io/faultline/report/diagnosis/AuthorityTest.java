@@ -354,7 +354,8 @@ class AuthorityTest {
         var text = new StringBuilder();
         new TextSummary(false).print(result, text);
 
-        assertThat(page.split("Shows the view of " + who + "\\.", -1)).hasSize(1 + Figure.all().size());
+        assertThat(page.split("Shows the view of " + who + "\\.", -1))
+                .hasSize(1 + Figure.all().size());
         assertThat(text).contains("98 observations, as seen by " + who + "\n");
         text.setLength(0);
         new TextSummary(false).print(result(alone(who)), text);

@@ -89,7 +89,9 @@ class CascadeTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "2 failures on 2 shards that no fault targeted; 2.00 per fault (R), depth 2, breadth 1; the damage kept spreading after the last fault ended");
+                        "2 failures on 2 shards that no fault targeted; 2.00 per fault (R), depth"
+                                + " 2, breadth 1; the damage kept spreading after the last fault"
+                                + " ended");
     }
 
     private static Story threeMistakes(double unserved) {
@@ -130,7 +132,8 @@ class CascadeTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .startsWith(
-                        "1 failure and 7 outages longer than 50ms on 8 shards that no fault targeted; 8.00 per fault (R), depth 2, breadth 7");
+                        "1 failure and 7 outages longer than 50ms on 8 shards that no fault"
+                                + " targeted; 8.00 per fault (R), depth 2, breadth 7");
         assertThat(found(pauses(crash(), 400, 1, 40).at(500, healed(p(1), RECOVERED)))).isEmpty();
     }
 

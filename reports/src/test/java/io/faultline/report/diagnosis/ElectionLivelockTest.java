@@ -46,7 +46,8 @@ class ElectionLivelockTest {
         assertThat(found.getFirst().isCertain()).isTrue();
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "32 elections in 9.400s produced no stable leader, although a majority was up");
+                        "32 elections in 9.400s produced no stable leader, although a majority was"
+                                + " up");
         assertThat(seesaw(Story.END).diagnosed(new SplitBrain())).isEmpty();
         assertThat(seesaw(Story.END).diagnosed(new StaleLeader())).isEmpty();
     }

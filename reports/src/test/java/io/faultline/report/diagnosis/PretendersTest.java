@@ -41,7 +41,8 @@ class PretendersTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "n0 remained leader in term 1 for 3.000s after another leader had been elected");
+                        "n0 remained leader in term 1 for 3.000s after another leader had been"
+                                + " elected");
         assertThat(labels(cut())).containsExactly("stale-leader{leader}");
         assertThat(labels(cut().stepsDown(2_005, 1, 0))).isEmpty();
     }
@@ -80,8 +81,7 @@ class PretendersTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(4_000));
         assertThat(found.getFirst().sentence())
-                .isEqualTo(
-                        "n2 in term 2 and n0 in term 1 both had followers and recovered shards");
+                .isEqualTo("n2 in term 2 and n0 in term 1 both had followers and recovered shards");
         assertThat(labels(cut().acts(3_000, 2).acts(4_000, 0)))
                 .containsExactly("split-brain{leaders}", "stale-leader{leader}");
     }

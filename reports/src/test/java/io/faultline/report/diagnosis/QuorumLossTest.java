@@ -78,7 +78,8 @@ class QuorumLossTest {
                 crashes().at(400, new PartitionDown(p(3), DownCause.CUT_OFF), new QuorumGone(1, 3));
         assertThat(only(story).certificate().inShort(story.trace()))
                 .containsExactly(
-                        "3 of the shards must be up and connected; at the worst point, from 0.400s, at most 1 were",
+                        "3 of the shards must be up and connected; at the worst point, from 0.400s,"
+                                + " at most 1 were",
                         "up and connected to the coordinator at that time: P4",
                         "crashed at that time: P0–P2",
                         "cut off at that time: P3",
@@ -127,7 +128,8 @@ class QuorumLossTest {
         var mixed = crashes().at(350, new NodeWiped(n(0)), new NodeWiped(n(1)));
         assertThat(only(mixed).sentence())
                 .endsWith(
-                        "; 2 were wiped and never replaced; 1 crashed permanently and needed an operator to restart");
+                        "; 2 were wiped and never replaced; 1 crashed permanently and needed an"
+                                + " operator to restart");
         assertThat(only(mixed.begins(9_000, 2, 1)).subtype()).isEqualTo("prolonged");
     }
 

@@ -94,7 +94,9 @@ class RetryStormTest {
         assertThat(found.getFirst().from()).isEqualTo(time(1000 * HEALED));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "for 75.000s, clients got 0 timely responses per second instead of 28; they sent 56 requests per second, and 30 responses per second arrived too late");
+                        "for 75.000s, clients got 0 timely responses per second instead of 28; they"
+                            + " sent 56 requests per second, and 30 responses per second arrived"
+                            + " too late");
     }
 
     @Test

@@ -50,7 +50,9 @@ class SelfInflictedOutageTest {
         assertThat(found.getFirst().to()).isEqualTo(time(6_010));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "n1 was healthy but stopped itself on learning that it had been declared failed, and was unavailable for 4.000s; before that, it had been unavailable for 1.000s");
+                        "n1 was healthy but stopped itself on learning that it had been declared"
+                            + " failed, and was unavailable for 4.000s; before that, it had been"
+                            + " unavailable for 1.000s");
         assertThat(found(declaredFailed(Reaction.EXIT)).getFirst().to()).isEqualTo(time(Story.END));
     }
 

@@ -59,7 +59,8 @@ class ServiceTest {
                 Story.of(2)
                         .at(100, new PartitionDown(p(1), DownCause.CRASHED))
                         .at(200, new PartitionUp(p(1)));
-        assertThat(losses(story)).containsExactly("P1 0.100s out of service for 100ms: the shard is down");
+        assertThat(losses(story))
+                .containsExactly("P1 0.100s out of service for 100ms: the shard is down");
     }
 
     @Test
@@ -71,7 +72,8 @@ class ServiceTest {
                         .at(245, new OperationLost(p(0)));
         assertThat(losses(story))
                 .containsExactly(
-                        "P0 0.145s out of service for 100ms: operations are rejected, lost or late");
+                        "P0 0.145s out of service for 100ms: operations are rejected, lost or"
+                                + " late");
     }
 
     @Test

@@ -35,8 +35,7 @@ class SoughtTest {
     void inTheWholeRunIfNothingWentWrong() {
         assertThat(List.of("recovery-livelock", "starvation", "slow", "flapping", "quorum-loss"))
                 .allSatisfy(label ->
-                        assertThat(never(label, Story.of(3)).finding())
-                                .isEqualTo("not found"));
+                        assertThat(never(label, Story.of(3)).finding()).isEqualTo("not found"));
     }
 
     @Test
@@ -46,7 +45,8 @@ class SoughtTest {
                 .allSatisfy(label ->
                         assertThat(never(label, story).finding())
                                 .isEqualTo(
-                                        "not found; checked from the end of the last fault at 0.900s"));
+                                        "not found; checked from the end of the last fault at"
+                                                + " 0.900s"));
     }
 
     @Test
@@ -59,7 +59,8 @@ class SoughtTest {
                         .at(3000, new QuorumBack(2, 2));
         assertThat(never("recovery-livelock", story).finding())
                 .isEqualTo(
-                        "not found; checked from 0.900s to 2.000s, 3.000s to 10.000s, when no fault was active and a majority was up");
+                        "not found; checked from 0.900s to 2.000s, 3.000s to 10.000s, when no fault"
+                                + " was active and a majority was up");
     }
 
     @Test
@@ -70,7 +71,8 @@ class SoughtTest {
                         .at(900, new PartitionUp(p(1)), new FaultHealed(0, "message-loss"));
         assertThat(never("flapping", story).finding())
                 .isEqualTo(
-                        "not found; checked all shards after the last fault ended at 0.900s, and only live shards before");
+                        "not found; checked all shards after the last fault ended at 0.900s, and"
+                                + " only live shards before");
     }
 
     @Test
@@ -86,8 +88,7 @@ class SoughtTest {
                 .allSatisfy(judgement -> {
                     assertThat(judgement.answer()).isEqualTo(Answer.INCONCLUSIVE);
                     assertThat(judgement.isVacuous()).isTrue();
-                    assertThat(judgement.finding())
-                            .startsWith("not checked because ");
+                    assertThat(judgement.finding()).startsWith("not checked because ");
                 });
     }
 }

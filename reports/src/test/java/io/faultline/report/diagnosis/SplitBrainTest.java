@@ -260,7 +260,8 @@ class SplitBrainTest {
         assertThat(split.label()).isEqualTo("split-brain{owners}");
         assertThat(split.sentence())
                 .isEqualTo(
-                        "P3 and P1 both served clients with entities that had been reassigned from one to the other");
+                        "P3 and P1 both served clients with entities that had been reassigned from"
+                                + " one to the other");
         assertThat(split.from()).isEqualTo(time(400));
         assertThat(split.to()).isEqualTo(time(900));
         assertThat(labels(dispossessed().at(300, served(1)).at(400, served(3))))

@@ -41,7 +41,8 @@ class StandstillTest {
         assertThat(found.getFirst().to()).isEqualTo(time(4_000));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "4 healthy shards were out of service for 3.000s because operations were paused to recover other shards");
+                        "4 healthy shards were out of service for 3.000s because operations were"
+                                + " paused to recover other shards");
     }
 
     /// The stories' `slo` is 50 ms.

@@ -86,8 +86,7 @@ class AllHealthyTest {
 
         assertThat(judge(trace))
                 .returns(Answer.VIOLATED, Judgement::answer)
-                .returns(
-                        "reached at 4.000s but lost at 7.000s, due by 5.000s", j -> j.finding());
+                .returns("reached at 4.000s but lost at 7.000s, due by 5.000s", j -> j.finding());
     }
 
     @Test
@@ -97,7 +96,8 @@ class AllHealthyTest {
         assertThat(judge(trace))
                 .returns(Answer.HELD, Judgement::answer)
                 .returns(
-                        "reached at 0.000s, due by 5.000s; checked on 2 of 3 shards; P1 is kept down by fault 0",
+                        "reached at 0.000s, due by 5.000s; checked on 2 of 3 shards; P1 is kept"
+                                + " down by fault 0",
                         Judgement::finding);
     }
 

@@ -50,9 +50,7 @@ class OwnGoalTest {
         violated(new Joined(2), joined(1_000, 6_000), "reached late, at 6.000s");
         violated(new Joined(2), joined(1_000), "not reached");
         violated(
-                new Joined(2),
-                joined(1_000, 2_000, 7_000),
-                "reached at 2.000s but lost at 7.000s");
+                new Joined(2), joined(1_000, 2_000, 7_000), "reached at 2.000s but lost at 7.000s");
     }
 
     @Test

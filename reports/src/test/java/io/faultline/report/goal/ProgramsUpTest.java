@@ -58,7 +58,8 @@ class ProgramsUpTest {
         violated(
                 crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
                         .by("zk1", 3_000, new PortClosed(2181), new ProgramExited(10)),
-                "zk1 exited with code 10, port 2181 has 1 listener instead of 2, port 2888 has 0 listeners instead of 1");
+                "zk1 exited with code 10, port 2181 has 1 listener instead of 2, port 2888 has 0"
+                        + " listeners instead of 1");
     }
 
     @Test

@@ -85,6 +85,7 @@ class QueueDrainedTest {
                         .at(1_000, failed(P1, StatusReason.CONFIRMED), new Queued(P1, 1));
         assertThat(judge(GOAL, story).finding())
                 .isEqualTo(
-                        "reached at 0.000s, due by 5.000s; checked on 2 of 3 shards; P1 is kept down by fault 0");
+                        "reached at 0.000s, due by 5.000s; checked on 2 of 3 shards; P1 is kept"
+                                + " down by fault 0");
     }
 }

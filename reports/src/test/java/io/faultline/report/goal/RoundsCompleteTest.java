@@ -60,7 +60,8 @@ class RoundsCompleteTest {
 
     @Test
     void aRoundThatIsCompleteLateIsTooLate() {
-        violated(GOAL, three().at(3_000, open(1)).at(6_000, complete(1)), "reached late, at 6.000s");
+        violated(
+                GOAL, three().at(3_000, open(1)).at(6_000, complete(1)), "reached late, at 6.000s");
     }
 
     @Test

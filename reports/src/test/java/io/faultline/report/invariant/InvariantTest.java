@@ -209,7 +209,8 @@ class InvariantTest {
                         new BucketTaken(0, P1, 2, Duration.ZERO)),
                 buckets(
                         NO_STALE_READ,
-                        "a read of key 7 returns version 1, but a newer version had been acknowledged",
+                        "a read of key 7 returns version 1, but a newer version had been"
+                                + " acknowledged",
                         new KeyRead(7, 2, 0, Duration.ZERO, span(5)),
                         new KeyRead(7, 1, 1, span(30), span(5))),
                 // The owner has taken it back.
@@ -251,7 +252,8 @@ class InvariantTest {
                         new LeaderElected(N1, 2)),
                 broken(
                         NO_COMMIT_FORGOTTEN,
-                        "2 of 3 members lost data that they had acknowledged as stored, up to 7 acknowledgements each",
+                        "2 of 3 members lost data that they had acknowledged as stored, up to 7"
+                                + " acknowledgements each",
                         new PartitionPlaced(new PartitionId(0), N0, "", 1),
                         new PartitionPlaced(new PartitionId(1), N1, "", 1),
                         new PartitionPlaced(new PartitionId(2), N2, "", 1),
@@ -270,7 +272,8 @@ class InvariantTest {
                         new ViewInstalled(N1, 3, 4, List.of(), List.of())),
                 broken(
                         LINEARIZABLE,
-                        "'read x → nothing' (run, call 2) cannot be linearized with 'write x a' (run, call 1)",
+                        "'read x → nothing' (run, call 2) cannot be linearized with 'write x a'"
+                                + " (run, call 1)",
                         new Called(1, "x", Operation.WRITE, "a"),
                         new Returned(1, ""),
                         new Called(2, "x", Operation.READ),
@@ -351,7 +354,8 @@ class InvariantTest {
                         new LockReserved(P1)),
                 broken(
                         QUORUM_JUDGED_RIGHT,
-                        "quorum state 2 was reported with 1 active and 0 in progress of 3; the correct state is 3",
+                        "quorum state 2 was reported with 1 active and 0 in progress of 3; the"
+                                + " correct state is 3",
                         new QuorumJudged(P1, 2, 1, 0, 3)),
                 broken(
                         QUORUM_JUDGED_RIGHT,
@@ -410,7 +414,10 @@ class InvariantTest {
                         "operations were paused again during the pause that began at 0.010s",
                         new Paused(),
                         new Paused()),
-                broken(PAUSES_RESUMED, "operations resumed without having been paused", new Resumed(span(0))),
+                broken(
+                        PAUSES_RESUMED,
+                        "operations resumed without having been paused",
+                        new Resumed(span(0))),
                 broken(
                         PAUSES_RESUMED,
                         "the pause that began at 0.010s reported the wrong duration, 5000000ns",
@@ -418,7 +425,8 @@ class InvariantTest {
                         new Resumed(span(5))),
                 broken(
                         NO_OPERATION_WHILE_PAUSED,
-                        "P1 accepted an operation 5ms after all shards had become quiescent for a recovery",
+                        "P1 accepted an operation 5ms after all shards had become quiescent for a"
+                                + " recovery",
                         new Paused(),
                         new Quiesced(span(10)),
                         new OperationCompleted(P1, span(5))),
@@ -463,7 +471,8 @@ class InvariantTest {
                         phase(RecoveryPhase.DETECTING, 2)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "recoveries counted as in progress: 1; holding a permit: 1; waiting for one: 1",
+                        "recoveries counted as in progress: 1; holding a permit: 1; waiting for"
+                                + " one: 1",
                         new LockReserved(P1),
                         new LockGranted(P1, span(10)),
                         new LockReserved(P0),
@@ -481,7 +490,8 @@ class InvariantTest {
                         new LockTimedOut(P1)),
                 broken(
                         RESERVATIONS_ACCOUNTED,
-                        "recoveries counted as in progress: 1; holding a permit: 0; waiting for one: 0",
+                        "recoveries counted as in progress: 1; holding a permit: 0; waiting for"
+                                + " one: 0",
                         new LockReserved(P1),
                         new LockCollided(P1, 2),
                         new QuorumJudged(P0, 1, 2, 1, 3)),
@@ -538,18 +548,21 @@ class InvariantTest {
                         new Drained(1)),
                 broken(
                         RECOVERY_WITHIN_PAUSE,
-                        "P1 entered DETECTING while the pause was still waiting for in-flight operations",
+                        "P1 entered DETECTING while the pause was still waiting for in-flight"
+                                + " operations",
                         new Paused(),
                         phase(RecoveryPhase.DETECTING, 1)),
                 broken(
                         RECOVERY_WITHIN_PAUSE,
-                        "P1 entered DETECTING while the wait for in-flight operations had timed out",
+                        "P1 entered DETECTING while the wait for in-flight operations had timed"
+                                + " out",
                         new Paused(),
                         new PauseTimedOut(1),
                         phase(RecoveryPhase.DETECTING, 1)),
                 broken(
                         RECOVERY_WITHIN_PAUSE,
-                        "the recovery of P1 was reported as inconsistent while no operation was in flight",
+                        "the recovery of P1 was reported as inconsistent while no operation was in"
+                                + " flight",
                         new Paused(),
                         new Quiesced(span(0)),
                         new AttemptFinished(P1, 1, true, true)),
@@ -589,7 +602,8 @@ class InvariantTest {
                         failed(P1, StatusReason.HEARTBEAT_MISS)),
                 new Broken(
                         NO_UNNECESSARY_FAILURE,
-                        "P1 was declared failed, but came back on its own 300ms later, before its recovery had helped",
+                        "P1 was declared failed, but came back on its own 300ms later, before its"
+                                + " recovery had helped",
                         new TraceBuilder()
                                 .at(100, new PartitionDown(P1, DownCause.PAUSED))
                                 .at(500, suspected(P1, StatusReason.HEARTBEAT_MISS))
@@ -610,7 +624,8 @@ class InvariantTest {
                         new LockGranted(P1, span(0))),
                 broken(
                         REDISTRIBUTION_AT_REST,
-                        "the entities of P1 were redistributed with operations still in flight on 2 shards",
+                        "the entities of P1 were redistributed with operations still in flight on 2"
+                                + " shards",
                         new PauseTimedOut(2),
                         phase(RecoveryPhase.REDISTRIBUTING, 1)),
                 placed(
@@ -618,7 +633,10 @@ class InvariantTest {
                         "500 entities of P1 moved to P2, which is down",
                         new PartitionDown(P2, DownCause.CRASHED),
                         new EntitiesMoved(P1, P2, 500)),
-                broken(BOUNDED_QUEUE, "deferring the recovery of P1 brings the queue depth to 6", new Queued(P1, 6)),
+                broken(
+                        BOUNDED_QUEUE,
+                        "deferring the recovery of P1 brings the queue depth to 6",
+                        new Queued(P1, 6)),
                 new Broken(
                         NO_SPLIT_BRAIN,
                         "A and B both act as the quorum while they cannot reach each other",
@@ -936,7 +954,8 @@ class InvariantTest {
                                                 detecting)
                                         .build()))
                 .containsExactly(
-                        "P1 entered DETECTING while the pause was still waiting for in-flight operations");
+                        "P1 entered DETECTING while the pause was still waiting for in-flight"
+                                + " operations");
         assertThat(
                         byFlag(
                                 new TraceBuilder()
@@ -951,7 +970,8 @@ class InvariantTest {
                                         .at(30, new LockGranted(P1, span(0)), detecting)
                                         .build()))
                 .containsExactly(
-                        "P1 entered DETECTING while the wait for in-flight operations had timed out");
+                        "P1 entered DETECTING while the wait for in-flight operations had timed"
+                                + " out");
     }
 
     @Test
@@ -970,7 +990,8 @@ class InvariantTest {
                         .at(50, finished(1, true));
         assertThat(byFlag(interrupted.build()))
                 .containsExactly(
-                        "the recovery of P1 was reported as consistent while no operation was in flight");
+                        "the recovery of P1 was reported as consistent while no operation was in"
+                                + " flight");
     }
 
     private static List<String> byFlag(Trace trace) {
@@ -1000,7 +1021,8 @@ class InvariantTest {
         assertThat(worked.invariant().check(worked.trace(), proceeding()))
                 .extracting(Violation::sentence)
                 .containsExactly(
-                        "the recovery of P1 was reported as consistent while the wait for in-flight operations had timed out");
+                        "the recovery of P1 was reported as consistent while the wait for in-flight"
+                                + " operations had timed out");
     }
 
     @Test

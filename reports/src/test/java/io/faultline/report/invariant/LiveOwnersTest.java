@@ -82,6 +82,7 @@ class LiveOwnersTest {
                                 REBALANCING,
                                 BACK,
                                 RECOVERED))
-                .containsExactly("P2 was assigned entities and marked recovered, but is still unreachable");
+                .containsExactly(
+                        "P2 was assigned entities and marked recovered, but is still unreachable");
     }
 }

@@ -222,15 +222,22 @@ class PartTest {
             delimiter = '|',
             value = {
                 "recovery.latenzy{phase:detecting} | unknown metric 'recovery.latenzy'",
-                "recovery.latency{fase:detecting}  | recovery.latency has no tag 'fase'; available tags:",
-                "dual.primary{region:eu}           | dual.primary has no tag 'region'; available tags: duri",
-                "recovery.latency{phase:validating,reason:heard} | recovery.latency must not have both a phase and a reason tag",
-                "pauses{region:eu} | pauses has no tag 'region'; available tags: during, by (the metric describes the whole system)",
+                "recovery.latency{fase:detecting}  | recovery.latency has no tag 'fase'; available"
+                        + " tags:",
+                "dual.primary{region:eu}           | dual.primary has no tag 'region'; available"
+                        + " tags: duri",
+                "recovery.latency{phase:validating,reason:heard} | recovery.latency must not have"
+                        + " both a phase and a reason tag",
+                "pauses{region:eu} | pauses has no tag 'region'; available tags: during, by (the"
+                        + " metric describes the whole system)",
                 "recovery.latency{phase:complete}  | unknown phase 'complete'; known: detecting,",
-                "recovery.latency{phase}           | cannot parse the tag 'phase' of recovery.laten",
+                "recovery.latency{phase}           | cannot parse the tag 'phase' of"
+                        + " recovery.laten",
                 "recovery.latency{}                | cannot parse the tag '' of recovery.latency;",
-                "recovery.latency{phase:detecting  | cannot parse 'recovery.latency{phase:detecting",
-                "lock.wait{region:a,region:b}      | the tag region of lock.wait must be given only once",
+                "recovery.latency{phase:detecting  | cannot parse"
+                        + " 'recovery.latency{phase:detecting",
+                "lock.wait{region:a,region:b}      | the tag region of lock.wait must be given only"
+                        + " once",
             })
     void whatCannotBeReadIsAnsweredByWhatWouldBeRight(String text, String message) {
         assertThatThrownBy(() -> Part.parse(text))

@@ -111,13 +111,15 @@ class ThresholdTest {
                 "suspicion.latenzy | p99<1s     | unknown metric 'suspicion.latenzy'; known:"
                         + " absence.duration, ale",
                 "suspicion.latency | p99<2600   | threshold 'p99<2600' has an invalid bound; su",
-                "suspicion.latency | <2600ms    | threshold '<2600ms' must name a statistic; suspici",
+                "suspicion.latency | <2600ms    | threshold '<2600ms' must name a statistic;"
+                        + " suspici",
                 "suspicion.latency | p99~1s     | cannot parse threshold 'p99~1s'; suspicion.laten",
                 "suspicion.latency | p99<       | cannot parse threshold 'p99<'; suspicion.latency",
                 "suspicion.latency | p999<1s    | a percentile must be between 0 and 100; got 999",
                 "suspicion.latency | median<1s  | unknown statistic 'median'; known: count, min,",
                 "suspicion.latency | count>=1s  | threshold 'count>=1s' has an invalid bound;",
-                "failures          | count<1    | threshold 'count<1' must not name a statistic; failures",
+                "failures          | count<1    | threshold 'count<1' must not name a statistic;"
+                        + " failures",
                 "failures          | <1%        | threshold '<1%' has an invalid bound; failures",
                 "failures          | <-1        | threshold '<-1' has an invalid bound; failures",
             })

@@ -46,7 +46,8 @@ class PlanTextTest {
         folder.begin(plan(kind, without(SETTING))).close();
         folder.resume(plan(kind, TODAY)).close();
         var other = plan(kind, TODAY.replace(SETTING, "answerTimeout: 4s"));
-        assertThatThrownBy(() -> folder.resume(other)).hasMessageContaining("has different settings");
+        assertThatThrownBy(() -> folder.resume(other))
+                .hasMessageContaining("has different settings");
     }
 
     @ParameterizedTest
@@ -64,7 +65,8 @@ class PlanTextTest {
     void whatCannotBeReadIsAnotherPlan() throws IOException {
         var folder = new CampaignFolder(path, CampaignFolder.Kind.SEARCH);
         folder.begin("phases: [").close();
-        assertThatThrownBy(() -> folder.resume(TODAY)).hasMessageContaining("has different settings");
+        assertThatThrownBy(() -> folder.resume(TODAY))
+                .hasMessageContaining("has different settings");
     }
 
     private static String without(String setting) {

@@ -67,7 +67,8 @@ class SeedsTest {
         assertThat(all.part(1, 3).contains(Long.MAX_VALUE)).isTrue(); // 2^64 - 1 is a multiple of 3
         assertThat(all.part(3, 3).contains(Long.MAX_VALUE)).isFalse();
         assertThat(Seeds.ENDLESS.part(2, 4).iterator().next()).isEqualTo(2);
-        assertThatThrownBy(() -> seeds.part(4, 3)).hasMessageContaining("must be between 1 and 3; got 4");
+        assertThatThrownBy(() -> seeds.part(4, 3))
+                .hasMessageContaining("must be between 1 and 3; got 4");
     }
 
     private static long size(Seeds seeds) {

@@ -81,14 +81,16 @@ class CalibrateCommandTest {
                         "--set",
                         "protocol.preset.ttl=60");
         assertThat(answer.code()).isEqualTo(Exit.MISSED);
-        assertThat(answer.out()).containsPattern("--set protocol.preset.ttl=\\S+  \\(currently 1m;");
+        assertThat(answer.out())
+                .containsPattern("--set protocol.preset.ttl=\\S+  \\(currently 1m;");
     }
 
     @Test
     void oneMeasuredTimeIsTooFew() throws IOException {
         var answer = calibrate("seconds\n25\n");
         assertThat(answer.code()).isEqualTo(64);
-        assertThat(answer.err()).contains("times.csv has 1 sample; a comparison of distributions needs at least 2");
+        assertThat(answer.err())
+                .contains("times.csv has 1 sample; a comparison of distributions needs at least 2");
     }
 
     @Test

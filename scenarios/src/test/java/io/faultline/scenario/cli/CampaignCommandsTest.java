@@ -266,7 +266,9 @@ class CampaignCommandsTest {
         Files.write(folder.resolve("cut/runs.ndjson"), runs.subList(0, 4));
         var again = Cli.run(with(arguments, "1", "--out", out("cut")));
         assertThat(again.code()).isEqualTo(64);
-        assertThat(again.err()).contains("contains an unfinished sweep").contains("--resume " + out("cut"));
+        assertThat(again.err())
+                .contains("contains an unfinished sweep")
+                .contains("--resume " + out("cut"));
         assertThat(Cli.run(with(arguments, "1", "--resume", out("cut"))).code()).isZero();
         for (var name : List.of("sweep.json", "sweep.html", "cells.csv", "runs.csv")) {
             assertThat(folder.resolve("cut").resolve(name))
@@ -393,9 +395,12 @@ class CampaignCommandsTest {
                         out("part"));
         assertThat(other.code()).isEqualTo(64);
         assertThat(other.err())
-                .contains("stored 'parameter suspect was 1600ms', requested 'parameter suspect was 4s'");
+                .contains(
+                        "stored 'parameter suspect was 1600ms', requested 'parameter suspect was"
+                                + " 4s'");
         var elsewhere = Cli.run("search", "three-regions", "--seeds", "1", "--resume", out("part"));
-        assertThat(elsewhere.err()).contains("stored 'name: lossy', requested 'name: three-regions'");
+        assertThat(elsewhere.err())
+                .contains("stored 'name: lossy', requested 'name: three-regions'");
     }
 
     @Test

@@ -195,7 +195,8 @@ class CompareCommandTest {
         Files.write(folder.resolve("red.ndjson"), red);
         assertThat(compare("red.ndjson", "slow").out())
                 .startsWith(
-                        "NO DIFFERENCE SHOWN  lossy: violated → held in 4 runs; no significant difference with 4 pairs of runs");
+                        "NO DIFFERENCE SHOWN  lossy: violated → held in 4 runs; no significant"
+                                + " difference with 4 pairs of runs");
     }
 
     @Test

@@ -60,7 +60,8 @@ class ExplainCommandTest {
                         "└─ 6.600s  P3 is declared failed\n",
                         "   └─ 6.600s  never partition-failed\n",
                         "without fault 0: ",
-                        "Point of no return: reruns with different random numbers from a given time\n",
+                        "Point of no return: reruns with different random numbers from a given"
+                                + " time\n",
                         "3 / 3",
                         "the fraction does not rise",
                         "reproduce: ./faultline run ");

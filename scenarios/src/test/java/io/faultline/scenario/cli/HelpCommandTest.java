@@ -13,8 +13,11 @@ class HelpCommandTest {
     void aloneItListsCommandsAndTopics() {
         var help = Cli.run("help");
         assertThat(help.code()).isZero();
-        assertThat(help.out()).contains("Runs a scenario and checks its expectations").contains("Topics");
-        assertThat(help.out().replaceAll("\\s+", " ")).contains(Pages.all().stream().map(page -> page.about()).toList());
+        assertThat(help.out())
+                .contains("Runs a scenario and checks its expectations")
+                .contains("Topics");
+        assertThat(help.out().replaceAll("\\s+", " "))
+                .contains(Pages.all().stream().map(page -> page.about()).toList());
     }
 
     @ParameterizedTest

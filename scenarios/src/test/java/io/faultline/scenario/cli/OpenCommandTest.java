@@ -79,7 +79,11 @@ class OpenCommandTest {
         for (var place : List.of(folder, folder.resolve("nowhere"))) {
             var run = open(place, true);
             assertThat(run.code()).isEqualTo(Exit.MISSING_SCENARIO);
-            assertThat(run.err()).contains(place + (place.equals(folder) ? "" : " does not exist") + "; to create a report: ./faultline run");
+            assertThat(run.err())
+                    .contains(
+                            place
+                                    + (place.equals(folder) ? "" : " does not exist")
+                                    + "; to create a report: ./faultline run");
         }
         assertThat(opened).isEmpty();
     }

@@ -134,7 +134,9 @@ class OtherVersionsTest {
         assertThat(explain.out()).startsWith("crash, seed 1: never partition-failed");
         assertThat(explain.err())
                 .contains("come from faultline 0.1.0-SNAPSHOT, but this is development")
-                .contains("diverges in this version: its verdict is violated, and was held with faultline 0.1.0");
+                .contains(
+                        "diverges in this version: its verdict is violated, and was held with"
+                                + " faultline 0.1.0");
     }
 
     @Test

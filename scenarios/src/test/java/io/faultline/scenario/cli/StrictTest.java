@@ -66,7 +66,9 @@ class StrictTest {
         assertThat(run().out())
                 .startsWith("HELD  paused")
                 .contains("4 healthy shards were out of service for 3.")
-                .contains("to fail on it: never: [standstill]   to accept it: tolerates: [standstill]");
+                .contains(
+                        "to fail on it: never: [standstill]   to accept it: tolerates:"
+                                + " [standstill]");
         assertThat(run("--set", "expect.never=[standstill]").code()).isEqualTo(3);
         assertThat(run("--set", "expect.tolerates=[standstill]").out())
                 .doesNotContain("standstill");

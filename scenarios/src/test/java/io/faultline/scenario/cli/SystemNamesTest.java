@@ -72,7 +72,8 @@ class SystemNamesTest {
     void tuneVariesTheSystemsSettingInsteadOfOneThatIsDerivedFromIt() throws IOException {
         var tune =
                 campaign("tune", file("kafka-brokers"), "--vary", "protocol.detector.suspect=18s");
-        assertThat(tune.err()).contains("from broker.session.timeout.ms, so the latter is varied instead");
+        assertThat(tune.err())
+                .contains("from broker.session.timeout.ms, so the latter is varied instead");
         assertThat(tune.out())
                 .contains("broker.session.timeout.ms=18s")
                 .containsPattern("current +9s");

@@ -62,7 +62,9 @@ class TuneCommandTest {
     @Test
     void theBestSettingsReachTheGoalWithFewerMistakesAndNotByChance() {
         assertThat(tune.out())
-                .startsWith("BETTER  lossy: heartbeat=250ms suspect=2s failure=4s is significantly better than")
+                .startsWith(
+                        "BETTER  lossy: heartbeat=250ms suspect=2s failure=4s is significantly"
+                                + " better than")
                 .containsPattern("current +1s +2s +9s")
                 .containsPattern("best +250ms +2s +4s")
                 .containsPattern("detection.latency p99 .* (?<!not )significant")
@@ -148,7 +150,8 @@ class TuneCommandTest {
                                 + " --out DIR/lucky");
         assertThat(tune.out())
                 .startsWith(
-                        "UNSURE  three-regions: heartbeat=250ms looks best on the first 5 seeds, but is identical to the current settings on 10 fresh seeds\n")
+                        "UNSURE  three-regions: heartbeat=250ms looks best on the first 5 seeds,"
+                                + " but is identical to the current settings on 10 fresh seeds\n")
                 .containsPattern("current +500ms +20 %")
                 .containsPattern("best +250ms +0 %");
         assertThat(Files.readString(folder.resolve("lucky/tuned.yaml")))

@@ -51,7 +51,8 @@ class UpgradeCommandTest {
                                 .replace("timeout\n", "timeout\n  recovery: { starts: any }\n"));
         assertThat(upgraded.err())
                 .isEqualTo(
-                        "faultline: added protocol.recovery.starts: any, which was the default in faultline/v1\n");
+                        "faultline: added protocol.recovery.starts: any, which was the default in"
+                                + " faultline/v1\n");
         assertThat(file).hasContent(OLD);
     }
 

@@ -214,7 +214,9 @@ class EstimateTest {
         var scenario = outages(3, 60);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Peril.of("4-down", scenario))
-                .withMessage("4-down cannot happen, because topology.partitions is 3; choose a smaller number");
+                .withMessage(
+                        "4-down cannot happen, because topology.partitions is 3; choose a smaller"
+                                + " number");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         Peril.of(

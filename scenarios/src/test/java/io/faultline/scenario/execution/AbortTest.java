@@ -141,7 +141,8 @@ class AbortTest {
         assertThat(result.verdict().exitCode()).isEqualTo(4);
         assertThat(judged(result, "suspicion.latency").answer()).isEqualTo(Answer.VIOLATED);
         assertThat(judged(result, "the run was completed").finding())
-                .isEqualTo("aborted at 6.000s because a threshold failed: suspicion.latency p99<1s");
+                .isEqualTo(
+                        "aborted at 6.000s because a threshold failed: suspicion.latency p99<1s");
         for (var open :
                 List.of(
                         "eventually",

@@ -13,6 +13,7 @@ class ForkedRunnerTest {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> ForkedRunner.options("Mac OS X"))
                 .withMessageStartingWith(
-                        "faultline: programs require Linux, but this is Mac OS X; use a Linux container: docker run ");
+                        "faultline: programs require Linux, but this is Mac OS X; use a Linux"
+                                + " container: docker run ");
     }
 }

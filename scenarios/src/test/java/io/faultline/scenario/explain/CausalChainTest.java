@@ -146,7 +146,8 @@ class CausalChainTest {
         assertThat(chain.lines(25))
                 .containsExactly(
                         "    throughout  the network loses 30 % of all messages",
-                        "        1.900s  P7 healthy → suspected: heartbeat miss, because its heartbeats are lost");
+                        "        1.900s  P7 healthy → suspected: heartbeat miss, because its"
+                                + " heartbeats are lost");
         var drawn = Explained.of("failures/flapping-node", Map.of("topology.network.loss", "25%"));
         assertThat(drawn.chain().lines(25).getFirst())
                 .endsWith("the network loses 25 % of all messages");

@@ -89,7 +89,8 @@ class CounterfactualsTest {
                 .containsExactly(
                         "1.000s  fault 0 begins: crash on P1",
                         "└─ 5.600s  P1 is declared failed",
-                        "   └─ 5.600s  never partition-failed  (joint causes: without P1 at 5.600s it would have occurred later, caused by P3 at 7.600s)",
+                        "   └─ 5.600s  never partition-failed  (joint causes: without P1 at 5.600s"
+                                + " it would have occurred later, caused by P3 at 7.600s)",
                         "3.000s  fault 1 begins: crash on P3",
                         "└─ 7.600s  P3 is declared failed");
         assertThat(consequences.offspring()).isZero();
@@ -110,7 +111,8 @@ class CounterfactualsTest {
         assertThat(failure.causes()).containsExactly(new Edge(0, true), new Edge(1, true));
         assertThat(consequences.tree())
                 .contains(
-                        "└─ 5.600s  P1 is declared failed  (joint causes: it occurs unless both fault 0 and fault 1 are removed)");
+                        "└─ 5.600s  P1 is declared failed  (joint causes: it occurs unless both"
+                                + " fault 0 and fault 1 are removed)");
         assertThat(consequences.dot()).contains("n0 -> n2 [style=dashed, label=\"joint\"]");
     }
 
@@ -153,7 +155,8 @@ class CounterfactualsTest {
         assertThat(Explained.text(HEAD + twice).consequences().tree())
                 .containsExactly(
                         "1.000s  fault 0 begins: crash on P1",
-                        "└─ 5.600s  P1 is declared failed  (joint causes: without fault 0 it would have occurred later, caused by fault 1)",
+                        "└─ 5.600s  P1 is declared failed  (joint causes: without fault 0 it would"
+                                + " have occurred later, caused by fault 1)",
                         "   └─ 5.600s  never partition-failed",
                         "5.650s  fault 1 begins: crash on P1");
     }
@@ -182,7 +185,8 @@ class CounterfactualsTest {
                         .consequences();
         assertThat(consequences.tree())
                 .contains(
-                        "└─ 6.050s  redistribution-at-rest  (also requires fault 1 and P0 at 1.000s)");
+                        "└─ 6.050s  redistribution-at-rest  (also requires fault 1 and P0 at"
+                                + " 1.000s)");
         assertThat(consequences.nodes().getLast().causes()).contains(new Edge(0, false));
         assertThat(consequences.parent(consequences.nodes().size() - 1))
                 .contains(new Edge(0, false));
@@ -325,7 +329,8 @@ class CounterfactualsTest {
                                         """)
                         .consequences();
         assertThat(consequences.nodes().get(1).causes()).isEmpty();
-        assertThat(consequences.tree().get(1)).endsWith("(also occurs without any fault or action)");
+        assertThat(consequences.tree().get(1))
+                .endsWith("(also occurs without any fault or action)");
     }
 
     @Test
@@ -353,7 +358,8 @@ class CounterfactualsTest {
                         "1.000s  action 0: report",
                         "2.000s  action 1: report",
                         "3.000s  action 2: report",
-                        "└─ 3.000s  P1 is declared failed (false positive)  (also requires action 0)",
+                        "└─ 3.000s  P1 is declared failed (false positive)  (also requires action"
+                                + " 0)",
                         "   └─ 3.000s  never partition-failed");
     }
 

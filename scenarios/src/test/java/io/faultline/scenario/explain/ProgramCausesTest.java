@@ -53,7 +53,8 @@ class ProgramCausesTest {
         assertThat(chain.steps().stream().map(CausalChain.Step::text))
                 .containsExactly(
                         "fault 0 begins: crash",
-                        "reader: call 1 returned b, because a write acknowledged at 2.000s is missing");
+                        "reader: call 1 returned b, because a write acknowledged at 2.000s is"
+                                + " missing");
     }
 
     @Test

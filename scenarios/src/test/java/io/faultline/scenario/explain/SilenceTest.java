@@ -184,8 +184,7 @@ class SilenceTest {
                                 + " failure: 20s }",
                         "");
         assertThat(lines).hasSize(2);
-        assertThat(lines.getFirst())
-                .startsWith("throughout  the network is slow: a message took ");
+        assertThat(lines.getFirst()).startsWith("throughout  the network is slow: a message took ");
         assertThat(lines.getLast()).endsWith(", because its heartbeats are late");
     }
 
@@ -223,7 +222,9 @@ class SilenceTest {
         assertThat(lines.getFirst()).startsWith("20.000s  fault 0 begins: clock-");
         assertThat(lines.getLast())
                 .endsWith(
-                        ", because the clock of the coordinator " + how.strip() + ", although heartbeats from P0 arrive");
+                        ", because the clock of the coordinator "
+                                + how.strip()
+                                + ", although heartbeats from P0 arrive");
     }
 
     @Test

@@ -38,7 +38,10 @@ class BlanksTest {
             assertThat(e.problems())
                     .singleElement()
                     .hasToString(
-                            "x.yaml:" + place + ": found U+00A0, which looks like a space but is not; replace it with a space");
+                            "x.yaml:"
+                                    + place
+                                    + ": found U+00A0, which looks like a space but is not; replace"
+                                    + " it with a space");
             return;
         }
         throw new AssertionError("accepted");

@@ -72,7 +72,8 @@ class BadEndTest {
         var dead = run(ALL_DEAD);
         assertThat(dead.summary().lines().findFirst())
                 .contains(
-                        "INCONCLUSIVE  bad-end: the quorum is permanently lost (quorum-loss{permanent} since 1.000s)");
+                        "INCONCLUSIVE  bad-end: the quorum is permanently lost"
+                                + " (quorum-loss{permanent} since 1.000s)");
         assertThat(json(dead)).contains("\"grave\": [\n    \"quorum-loss{permanent}\"\n  ]");
         var well = run(ONE_DEAD);
         assertThat(well.summary().lines().findFirst()).contains("HELD  bad-end");

@@ -115,7 +115,11 @@ class PresetsTest {
         written("{ preset: patroni }", remarks);
         assertThat(remarks)
                 .containsExactly(
-                        "preset 'patroni' models only part of the system; it omits the 1 s to 1.5 s that a promoted replica needs before it accepts writes; attempts to restart PostgreSQL for up to 300 s if only PostgreSQL has failed; the rule that only the lock holder accepts writes (here, every member serves its clients)");
+                        "preset 'patroni' models only part of the system; it omits the 1 s to 1.5 s"
+                            + " that a promoted replica needs before it accepts writes; attempts to"
+                            + " restart PostgreSQL for up to 300 s if only PostgreSQL has failed;"
+                            + " the rule that only the lock holder accepts writes (here, every"
+                            + " member serves its clients)");
     }
 
     @ParameterizedTest

@@ -249,7 +249,8 @@ class AssertionCallsTest {
 
     @Test
     void aSearchNeedsOneRunInWhichASometimesIsTrue(@TempDir Path place) throws IOException {
-        assertThat(search("sound", 0, place)).contains("6 clean", "3 of 3 satisfied by at least one run");
+        assertThat(search("sound", 0, place))
+                .contains("6 clean", "3 of 3 satisfied by at least one run");
         assertThat(Files.readString(place.resolve("out/runs.ndjson")))
                 .contains("\"sometimes \\\"even\\\"\":0", "\"sometimes \\\"even\\\"\":1");
     }

@@ -56,7 +56,8 @@ class CampaignFolderTest {
         new CampaignFolder(path, CampaignFolder.Kind.SEARCH).begin("plan").close();
         Files.writeString(path.resolve("runs.ndjson"), "{}\n");
         var sweep = new CampaignFolder(path, CampaignFolder.Kind.SWEEP);
-        assertThatThrownBy(() -> sweep.begin("plan")).hasMessageContaining("already contains a search");
+        assertThatThrownBy(() -> sweep.begin("plan"))
+                .hasMessageContaining("already contains a search");
         assertThatThrownBy(() -> sweep.resume("plan")).hasMessageContaining("no sweep found");
     }
 

@@ -31,7 +31,8 @@ class CostTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "recovery.latency        | 'recovery.latency' is a distribution, so you must name a statistic",
+                "recovery.latency        | 'recovery.latency' is a distribution, so you must name a"
+                        + " statistic",
                 "recovery.latency median | unknown statistic 'median'",
                 "failures mean           | 'failures' is a single value and takes no statistic",
                 "mistake                 | unknown metric 'mistake'",

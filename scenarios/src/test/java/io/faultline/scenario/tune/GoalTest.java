@@ -31,7 +31,8 @@ class GoalTest {
                 "detection.latenzy p99<4s  | unknown metric 'detection.latenzy'",
                 "detection.latency<4s      | threshold '<4s' must name a statistic",
                 "detection.latency p99<4   | threshold 'p99<4' has an invalid bound",
-                "<4s                       | a goal must be a metric and a threshold, as in 'detection.latency p99<400ms'; got '<4s'",
+                "<4s                       | a goal must be a metric and a threshold, as in"
+                        + " 'detection.latency p99<400ms'; got '<4s'",
             })
     void whatIsNoGoalIsAnsweredByWhatWouldBe(String text, String message) {
         assertThatThrownBy(() -> Goal.parse(text)).hasMessageStartingWith(message);

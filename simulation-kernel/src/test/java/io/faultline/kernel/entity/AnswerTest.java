@@ -69,7 +69,8 @@ class AnswerTest {
         assertThat(ann).hasToString("Account(ann)").isEqualTo(new Account("ann"));
         simulation.within(() -> assertThat(ann).hasToString("Account(ann)"));
         assertThat(simulation.pending()).isZero();
-        assertThatThrownBy(ann::getOwner).hasMessageStartingWith("Account(ann).getOwner() requires");
+        assertThatThrownBy(ann::getOwner)
+                .hasMessageStartingWith("Account(ann).getOwner() requires");
     }
 
     @Test
@@ -167,6 +168,7 @@ class AnswerTest {
         simulation.within(() -> new Sleepy().speak());
         assertThatThrownBy(simulation::run)
                 .hasRootCauseMessage(
-                        "Sleepy.speak() cannot wait for the end of its sleep in toString, equals, hashCode or compareTo, which must return immediately");
+                        "Sleepy.speak() cannot wait for the end of its sleep in toString, equals,"
+                                + " hashCode or compareTo, which must return immediately");
     }
 }

@@ -175,7 +175,9 @@ class BlockingTest {
         assertThatThrownBy(() -> simulation.within(() -> new Server().square(2)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(
-                        "only an event can wait for Server.square(2), but this code runs outside events (for example in Simulation.within): make the blocking call in an event method");
+                        "only an event can wait for Server.square(2), but this code runs outside"
+                            + " events (for example in Simulation.within): make the blocking call"
+                            + " in an event method");
     }
 
     @Test

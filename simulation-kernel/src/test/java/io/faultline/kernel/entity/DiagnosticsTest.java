@@ -26,7 +26,9 @@ class DiagnosticsTest {
                     @Override public String toString() { return "node"; }
                 }
                 """,
-                "Node.java:4: warning: Node.size(List<String>, int[]) is an event with a result, so its caller is suspended until it has run: mark it @Blocking if that is intended, or @NonEvent if it is an ordinary method");
+                "Node.java:4: warning: Node.size(List<String>, int[]) is an event with a result, so"
+                        + " its caller is suspended until it has run: mark it @Blocking if that is"
+                        + " intended, or @NonEvent if it is an ordinary method");
     }
 
     @Test
@@ -49,8 +51,12 @@ class DiagnosticsTest {
                     }
                 }
                 """,
-                "Outer.java:6: warning: Local.one() is an event with a result, so its caller is suspended until it has run: mark it @Blocking if that is intended, or @NonEvent if it is an ordinary method",
-                "Outer.java:12: warning: two() is an event with a result, so its caller is suspended until it has run: mark it @Blocking if that is intended, or @NonEvent if it is an ordinary method");
+                "Outer.java:6: warning: Local.one() is an event with a result, so its caller is"
+                        + " suspended until it has run: mark it @Blocking if that is intended, or"
+                        + " @NonEvent if it is an ordinary method",
+                "Outer.java:12: warning: two() is an event with a result, so its caller is"
+                        + " suspended until it has run: mark it @Blocking if that is intended, or"
+                        + " @NonEvent if it is an ordinary method");
     }
 
     @Test
@@ -72,9 +78,12 @@ class DiagnosticsTest {
                     @Override @NonEvent public void agreed() {}
                 }
                 """,
-                "Node.java:10: warning: LeafNode.hook() is an event, but Node.hook(), which it overrides, is an ordinary method: annotate both the same way",
-                "Node.java:11: warning: LeafNode.event() is an ordinary method, but Node.event(), which it overrides, is an event: annotate both the same way",
-                "Node.java:12: warning: LeafNode.waits() is an event, but Node.waits(), which it overrides, is a blocking event: annotate both the same way");
+                "Node.java:10: warning: LeafNode.hook() is an event, but Node.hook(), which it"
+                        + " overrides, is an ordinary method: annotate both the same way",
+                "Node.java:11: warning: LeafNode.event() is an ordinary method, but Node.event(),"
+                        + " which it overrides, is an event: annotate both the same way",
+                "Node.java:12: warning: LeafNode.waits() is an event, but Node.waits(), which it"
+                        + " overrides, is a blocking event: annotate both the same way");
     }
 
     private static final String GAUGE =
@@ -122,7 +131,9 @@ class DiagnosticsTest {
 
     private static String changesNow(int line, String code, String method) {
         return "Plant.java:%d: warning: \"%s\" runs immediately and only once: inside Kronos.%s, only"
-                        .formatted(line, code, method) + " event calls are posted for later; move it into an event method and call that method";
+                        .formatted(line, code, method)
+                + " event calls are posted for later; move it into an event method and call that"
+                + " method";
     }
 
     /// The arguments of a repeated call are those of the first.
@@ -159,7 +170,8 @@ class DiagnosticsTest {
 
     private static String readOnce(int line, String code) {
         return "Plant.java:%d: warning: \"%s\" is read immediately and only once, so every call that Kronos.every"
-                        .formatted(line, code) + " repeats uses the same value: read it in the event method, or make it final";
+                        .formatted(line, code)
+                + " repeats uses the same value: read it in the event method, or make it final";
     }
 
     @Test
@@ -194,7 +206,9 @@ class DiagnosticsTest {
 
     private static String closesLate(int line) {
         return "Plant.java:%d: warning: Gauge.close() is an event, so it is posted at the end of this"
-                        .formatted(line) + " block and runs after the code that follows it: mark it @NonEvent, or @Blocking to wait for it";
+                        .formatted(line)
+                + " block and runs after the code that follows it: mark it @NonEvent, or @Blocking"
+                + " to wait for it";
     }
 
     @Test
@@ -227,9 +241,12 @@ class DiagnosticsTest {
                     @NonEvent public void c() {}
                 }
                 """,
-                "Plain.java:3: error: @Event on Plain.a() has no effect, because Plain is not an @Entity: annotate Plain with @Entity, or remove @Event",
-                "Plain.java:4: error: @Blocking on Plain.b() has no effect, because Plain is not an @Entity: annotate Plain with @Entity, or remove @Blocking",
-                "Plain.java:5: error: @NonEvent on Plain.c() has no effect, because Plain is not an @Entity: annotate Plain with @Entity, or remove @NonEvent");
+                "Plain.java:3: error: @Event on Plain.a() has no effect, because Plain is not an"
+                        + " @Entity: annotate Plain with @Entity, or remove @Event",
+                "Plain.java:4: error: @Blocking on Plain.b() has no effect, because Plain is not an"
+                        + " @Entity: annotate Plain with @Entity, or remove @Blocking",
+                "Plain.java:5: error: @NonEvent on Plain.c() has no effect, because Plain is not an"
+                        + " @Entity: annotate Plain with @Entity, or remove @NonEvent");
     }
 
     @Test
@@ -241,7 +258,9 @@ class DiagnosticsTest {
                     @Blocking void greet();
                 }
                 """,
-                "Greeter.java:3: error: @Blocking on Greeter.greet() has no effect, because Greeter is not an @Entity: annotate the methods of the entities that implement it, or remove @Blocking");
+                "Greeter.java:3: error: @Blocking on Greeter.greet() has no effect, because Greeter"
+                    + " is not an @Entity: annotate the methods of the entities that implement it,"
+                    + " or remove @Blocking");
     }
 
     @Test
@@ -260,7 +279,8 @@ class DiagnosticsTest {
                         + " never an event: make it an instance method, or remove @Event",
                 "Node.java:5: error: @Blocking on Node.b() has no effect, because an abstract"
                     + " method has no body to run: annotate the methods that implement it instead",
-                "Node.java:6: error: @Event on Node.c() has no effect, because a native method is never an event: call it from an event method, or remove @Event");
+                "Node.java:6: error: @Event on Node.c() has no effect, because a native method is"
+                        + " never an event: call it from an event method, or remove @Event");
     }
 
     @Test

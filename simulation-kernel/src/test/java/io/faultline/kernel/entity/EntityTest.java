@@ -180,7 +180,10 @@ class EntityTest {
         assertThatThrownBy(() -> new Speaker().say("x"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(
-                        "Speaker.say(x) requires a running simulation, but thread main has none: call it from an event, or inside Simulation.within(…), on the thread that runs the simulation");
-        assertThatThrownBy(() -> Kronos.sleep(1)).hasMessageContaining("Kronos.sleep requires a running simulation");
+                        "Speaker.say(x) requires a running simulation, but thread main has none:"
+                                + " call it from an event, or inside Simulation.within(…), on the"
+                                + " thread that runs the simulation");
+        assertThatThrownBy(() -> Kronos.sleep(1))
+                .hasMessageContaining("Kronos.sleep requires a running simulation");
     }
 }

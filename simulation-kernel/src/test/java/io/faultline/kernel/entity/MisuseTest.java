@@ -68,7 +68,9 @@ class MisuseTest {
     void timeCannotBeTurnedBack() {
         fails(
                 pump::sleepBackwards,
-                "run failed at 0.000s in pump.sleepBackwards(): java.lang.IllegalArgumentException: sleep must not be negative; got -0.000000001s at 0.000s; seed 7; replay with: the same model and seed 7");
+                "run failed at 0.000s in pump.sleepBackwards(): java.lang.IllegalArgumentException:"
+                        + " sleep must not be negative; got -0.000000001s at 0.000s; seed 7; replay"
+                        + " with: the same model and seed 7");
         fails(pump::waitBackwards, "a sleep must not be negative; got -0.000000001s at 0.000s");
         fails(pump::postBackwards, "a delay must not be negative; got -0.000000001s at 0.000s");
     }
@@ -77,7 +79,8 @@ class MisuseTest {
     void aPriorityHasItsRange() {
         fails(
                 pump::postWithAPriorityBelowAll,
-                "pump.postWithAPriorityBelowAll(): java.lang.IllegalArgumentException: a priority must be in [0, 8388607]; got -1");
+                "pump.postWithAPriorityBelowAll(): java.lang.IllegalArgumentException: a priority"
+                        + " must be in [0, 8388607]; got -1");
         fails(pump::postWithAPriorityAboveAll, "a priority must be in [0, 8388607]; got 8388608");
     }
 
@@ -85,10 +88,13 @@ class MisuseTest {
     void aTimerPostsExactlyOneEvent() {
         fails(
                 pump::setATimerForNothing,
-                "pump.setATimerForNothing(): java.lang.IllegalStateException: a timer must post exactly one event, but posted 0; it must call an event method, and not through super");
+                "pump.setATimerForNothing(): java.lang.IllegalStateException: a timer must post"
+                        + " exactly one event, but posted 0; it must call an event method, and not"
+                        + " through super");
         fails(
                 pump::setATimerForTwo,
-                "pump.setATimerForTwo(): java.lang.IllegalStateException: a timer must post exactly one event, but posted 2");
+                "pump.setATimerForTwo(): java.lang.IllegalStateException: a timer must post exactly"
+                        + " one event, but posted 2");
     }
 
     @Test
@@ -101,7 +107,8 @@ class MisuseTest {
         simulation.post(event);
         assertThatThrownBy(() -> simulation.post(event))
                 .hasMessage(
-                        "the event run() was already posted for 0.000s: an event object can be posted only once, so create a new one each time");
+                        "the event run() was already posted for 0.000s: an event object can be"
+                                + " posted only once, so create a new one each time");
         simulation.runUntil(new SimTime(5));
         assertThatThrownBy(() -> simulation.post(event)).hasMessageContaining("was already posted");
     }
@@ -110,7 +117,9 @@ class MisuseTest {
     void aForeignThreadCannotCallAnEvent() throws Exception {
         assertThat(thrownOnAnotherThread(pump::stroke))
                 .hasMessage(
-                        "pump.stroke() requires a running simulation, but thread other has none: call it from an event, or inside Simulation.within(…), on the thread that runs the simulation");
+                        "pump.stroke() requires a running simulation, but thread other has none:"
+                                + " call it from an event, or inside Simulation.within(…), on the"
+                                + " thread that runs the simulation");
     }
 
     @Test
@@ -134,7 +143,10 @@ class MisuseTest {
     }
 
     private static String inUse(String what) {
-        return "this simulation is in use on thread main, so " + what + " on thread other: a simulation and its entities belong to one thread at a time; give each thread its own simulation";
+        return "this simulation is in use on thread main, so "
+                + what
+                + " on thread other: a simulation and its entities belong to one thread at a time;"
+                + " give each thread its own simulation";
     }
 
     @Test
@@ -198,7 +210,8 @@ class MisuseTest {
         assertThatThrownBy(simulation::run)
                 .cause()
                 .hasMessage(
-                        "governor.runItself() cannot run its own simulation: post an event instead");
+                        "governor.runItself() cannot run its own simulation: post an event"
+                                + " instead");
         simulation.within(new Governor()::stepItself);
         assertThatThrownBy(simulation::run)
                 .hasMessageContaining("governor.stepItself() cannot run");
@@ -210,7 +223,8 @@ class MisuseTest {
         assertThatThrownBy(simulation::run)
                 .cause()
                 .hasMessage(
-                        "Simulation.within must be called outside events, but governor.setItselfUp() is an event: make the calls directly");
+                        "Simulation.within must be called outside events, but"
+                                + " governor.setItselfUp() is an event: make the calls directly");
     }
 
     @Test
@@ -236,7 +250,9 @@ class MisuseTest {
     void onlyAnEventCanWait() {
         assertThatThrownBy(() -> simulation.within(() -> Kronos.blockingSleep(1)))
                 .hasMessage(
-                        "only an event can wait for the end of its sleep, but this code runs outside events (for example in Simulation.within): make the blocking call in an event method");
+                        "only an event can wait for the end of its sleep, but this code runs"
+                                + " outside events (for example in Simulation.within): make the"
+                                + " blocking call in an event method");
         assertThatThrownBy(() -> Kronos.blockingSleep(1))
                 .hasMessageStartingWith("Kronos.blockingSleep requires a running simulation");
     }

@@ -15,7 +15,8 @@ import java.nio.file.Path;
 class UnwovenEntityTest {
 
     private static final String REMEDY =
-            ": compile it with javac and faultline-weaver on the annotation processor path; if an IDE compiled it, run mvn clean test-compile";
+            ": compile it with javac and faultline-weaver on the annotation processor path; if an"
+                    + " IDE compiled it, run mvn clean test-compile";
 
     @TempDir Path output;
 
@@ -35,7 +36,9 @@ class UnwovenEntityTest {
                         "new Heart().beat()");
         assertThatThrownBy(() -> new Simulation(1).within(main))
                 .hasMessage(
-                        "@Entity Heart was compiled without the weaver, so its methods run immediately instead of as events (seen in Heart.beat)" + REMEDY);
+                        "@Entity Heart was compiled without the weaver, so its methods run"
+                                + " immediately instead of as events (seen in Heart.beat)"
+                                + REMEDY);
     }
 
     @Test
@@ -127,7 +130,9 @@ class UnwovenEntityTest {
                         "var counter = new Counter(); Kronos.after(5, () -> counter.count())");
         assertThatThrownBy(() -> new Simulation(1).within(main))
                 .hasMessage(
-                        "@Entity Counter was compiled without the weaver, so its methods run immediately instead of as events" + REMEDY);
+                        "@Entity Counter was compiled without the weaver, so its methods run"
+                                + " immediately instead of as events"
+                                + REMEDY);
     }
 
     @Test
@@ -162,7 +167,9 @@ class UnwovenEntityTest {
         simulation.within(main);
         assertThatThrownBy(simulation::run)
                 .hasMessage(
-                        "@Entity Counter was compiled without the weaver, so its methods run immediately instead of as events" + REMEDY);
+                        "@Entity Counter was compiled without the weaver, so its methods run"
+                                + " immediately instead of as events"
+                                + REMEDY);
     }
 
     @Test

@@ -604,7 +604,9 @@ class WeavingTest {
         assertThat(messages)
                 .singleElement()
                 .asString()
-                .startsWith("ERROR: faultline-weaver must run directly inside javac, but this build wraps the compiler")
+                .startsWith(
+                        "ERROR: faultline-weaver must run directly inside javac, but this build"
+                                + " wraps the compiler")
                 .endsWith("build with Maven, or delegate the IDE's build to Maven");
     }
 
@@ -688,7 +690,8 @@ class WeavingTest {
         assertThat(compilation.succeeded()).isFalse();
         assertThat(compilation.messages())
                 .containsExactly(
-                        "error: the @Entity Node cannot be woven: its method start$Node() has the name that the weaver needs for the body of start(); rename it");
+                        "error: the @Entity Node cannot be woven: its method start$Node() has the"
+                                + " name that the weaver needs for the body of start(); rename it");
         assertThat(compilation.classFiles()).isEmpty();
     }
 }

@@ -194,7 +194,10 @@ class SimulationExtensionTest {
                                 finishedWithFailure(
                                         message(text ->
                                                 text.contains(
-                                                        "#saysTwiceHowOften: @SimulationTest must not set repetitions when another annotation determines how often")))));
+                                                        "#saysTwiceHowOften: @SimulationTest must"
+                                                            + " not set repetitions when another"
+                                                            + " annotation determines how"
+                                                            + " often")))));
         assertThat(printed.toString())
                 .contains("#fails [1] ")
                 .contains("ann")
@@ -271,7 +274,10 @@ class SimulationExtensionTest {
                         event(
                                 finishedWithFailure(
                                         message(
-                                                Bad.class.getName() + "#neverRuns: the repetitions of a @SimulationTest must be at least 1; got 0"))));
+                                                Bad.class.getName()
+                                                        + "#neverRuns: the repetitions of a"
+                                                        + " @SimulationTest must be at least 1; got"
+                                                        + " 0"))));
     }
 
     private static Events run(Class<?> tests) {

@@ -241,7 +241,8 @@ class ChannelTest {
         stage.at(0, "ann", () -> channel.take(-1));
         assertThatThrownBy(stage::run)
                 .hasMessageContaining(
-                        "Channel.take of post: the timeout must not be negative; got -0.000000001s");
+                        "Channel.take of post: the timeout must not be negative; got"
+                                + " -0.000000001s");
     }
 
     @Test

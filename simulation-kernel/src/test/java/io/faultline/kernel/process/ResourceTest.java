@@ -150,7 +150,8 @@ class ResourceTest {
     void wantingMoreThanThereIsIsAnError() {
         stage.at(0, "ann", () -> tellers.acquire(4));
         assertThatThrownBy(stage::run)
-                .hasMessageContaining("cannot acquire 4 of tellers: the amount must be between 1 and 3");
+                .hasMessageContaining(
+                        "cannot acquire 4 of tellers: the amount must be between 1 and 3");
     }
 
     @Test

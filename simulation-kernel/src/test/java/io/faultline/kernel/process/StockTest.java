@@ -77,7 +77,8 @@ class StockTest {
     void anAmountThatNeverFitsIsRefused() {
         takes(0, "ann", 101);
         assertThatThrownBy(stage::run)
-                .hasMessageContaining("cannot take 101: the amount for stock petrol must be between 1 and 100");
+                .hasMessageContaining(
+                        "cannot take 101: the amount for stock petrol must be between 1 and 100");
         assertThatThrownBy(() -> stage.make(() -> new Stock("petrol", 100, 101)))
                 .hasMessage("the initial level of petrol must be between 0 and 100; got 101");
     }

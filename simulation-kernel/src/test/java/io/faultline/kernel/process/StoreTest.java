@@ -170,7 +170,8 @@ class StoreTest {
     @Test
     void nullIsRefused() {
         stage.at(0, "ann", () -> inbox.put(null));
-        assertThatThrownBy(stage::run).hasMessageContaining("an element of store inbox must not be null");
+        assertThatThrownBy(stage::run)
+                .hasMessageContaining("an element of store inbox must not be null");
     }
 
     @Test

@@ -113,8 +113,7 @@ class SuspensionTest {
     void waitingAmongCallsThatArePostedIsRefused() {
         var signal = stage.make(() -> new Signal("green light"));
         stage.at(0, "ann", () -> Kronos.after(10, signal::await));
-        assertThatThrownBy(stage::run)
-                .hasMessageContaining("inside Kronos.after, timer or every");
+        assertThatThrownBy(stage::run).hasMessageContaining("inside Kronos.after, timer or every");
     }
 
     static final class Greedy {

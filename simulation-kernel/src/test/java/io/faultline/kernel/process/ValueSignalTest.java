@@ -47,6 +47,8 @@ class ValueSignalTest {
     @Test
     void nullIsRefused() {
         assertThatThrownBy(() -> price.signal(null))
-                .hasMessage("the value of signal price must not be null; use Signal if there is no value");
+                .hasMessage(
+                        "the value of signal price must not be null; use Signal if there is no"
+                                + " value");
     }
 }

@@ -281,13 +281,11 @@ class DistributionContractTest {
     void aParameterOutOfRangeIsRejectedByNameAndValue() {
         assertRejected(() -> new Uniform(3, 3), "hi must be greater than lo (3.0); got 3.0");
         assertRejected(() -> new Uniform(3, -2), "hi must be greater than lo (3.0); got -2.0");
-        assertRejected(
-                () -> new Uniform(-1e308, 1e308), "hi - lo must be finite; got Infinity");
+        assertRejected(() -> new Uniform(-1e308, 1e308), "hi - lo must be finite; got Infinity");
         assertRejected(() -> new Exponential(-3), "mean must be positive; got -3.0");
         assertRejected(() -> new Exponential(0), "mean must be positive; got 0.0");
         assertRejected(() -> new LogNormal(-1, 2), "p50 must be positive; got -1.0");
-        assertRejected(
-                () -> new LogNormal(10, 9), "p99 must be greater than p50 (10.0); got 9.0");
+        assertRejected(() -> new LogNormal(10, 9), "p99 must be greater than p50 (10.0); got 9.0");
         assertRejected(() -> new Gamma(-1, 2), "shape must be positive; got -1.0");
         assertRejected(() -> new Gamma(1, -2), "mean must be positive; got -2.0");
         assertRejected(() -> Gamma.erlang(0, 2), "k must be positive; got 0.0");
@@ -298,8 +296,7 @@ class DistributionContractTest {
         assertRejected(() -> new Empirical(List.of()), "values must not be empty");
         assertRejected(() -> new Normal(1, 0), "deviation must be positive; got 0.0");
         assertRejected(() -> new Triangular(1, 4, 3), "mode must be in [1.0, 3.0]; got 4.0");
-        assertRejected(
-                () -> new Triangular(1, 1, 1), "hi must be greater than lo (1.0); got 1.0");
+        assertRejected(() -> new Triangular(1, 1, 1), "hi must be greater than lo (1.0); got 1.0");
         assertRejected(() -> new Beta(0, 1), "alpha must be positive; got 0.0");
         assertRejected(() -> new Beta(1, -1), "beta must be positive; got -1.0");
         assertRejected(() -> new Poisson(0), "count must be positive; got 0.0");

@@ -108,7 +108,9 @@ class SeriesTest {
         var growing = Series.of(IntStream.range(0, 1_000).asDoubleStream().toArray());
         assertThat(growing.warmUp()).isEmpty();
         assertThatThrownBy(growing::withoutWarmUp)
-                .hasMessage("the run has not reached a steady state after 1000 values; run it for longer");
+                .hasMessage(
+                        "the run has not reached a steady state after 1000 values; run it for"
+                                + " longer");
     }
 
     @Test

@@ -193,16 +193,21 @@ class LinearizabilityTest {
     void aViolationNamesTheOperations() {
         assertThat(verdict("write x 1 >; @d write x 2 >; read x > 1"))
                 .isEqualTo(
-                        "violated: 'read x → 1' (c, call 103) cannot be linearized with 'write x 1' (c, call 101) and 'write x 2' (d, call 102)");
+                        "violated: 'read x → 1' (c, call 103) cannot be linearized with 'write x 1'"
+                                + " (c, call 101) and 'write x 2' (d, call 102)");
         assertThat(verdict("add q a >; add q b >; take q > b; take q >; take q > a"))
                 .isEqualTo(
-                        "violated: 'take q → nothing' (c, call 104) cannot be linearized with 'add q a' (c, call 101)");
+                        "violated: 'take q → nothing' (c, call 104) cannot be linearized with 'add"
+                                + " q a' (c, call 101)");
         assertThat(verdict("@a acquire l >; @b acquire l >"))
                 .isEqualTo(
-                        "violated: 'acquire l' (b, call 102) cannot be linearized with 'acquire l' (a, call 101)");
+                        "violated: 'acquire l' (b, call 102) cannot be linearized with 'acquire l'"
+                                + " (a, call 101)");
         assertThat(verdict("call 1: add s a; list s n1 > a; list s n2 >"))
                 .isEqualTo(
-                        "violated: 'list s n2 → nothing' (c, call 103) cannot be linearized with 'add s a' (c, call 1, no response) and 'list s n1 → a' (c, call 102)");
+                        "violated: 'list s n2 → nothing' (c, call 103) cannot be linearized with"
+                                + " 'add s a' (c, call 1, no response) and 'list s n1 → a' (c, call"
+                                + " 102)");
     }
 
     @Test
