@@ -337,7 +337,7 @@ patroni:
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/dcs/etcd3.py#L572]
     - what: "loop_wait and retry_timeout are reduced if they do not fit into ttl"
       lines: [https://github.com/patroni/patroni/blob/v4.1.4/patroni/config.py#L305]
-  missing: ["the 1 s to 1.5 s that a promoted replica needs before it accepts writes", "attempts to restart PostgreSQL for up to 300 s if only PostgreSQL has failed", "the rule that only the lock holder accepts writes (here, every member serves its clients)"]
+  missing: ["the 1 s to 1.5 s that a promoted replica needs before it accepts writes", "the period of up to 300 s in which Patroni tries to restart PostgreSQL if only PostgreSQL has failed", "the rule that only the lock holder accepts writes (here, every member serves its clients)"]
   parameters:
     ttl: { is: 30s, unit: s }
     loop_wait: { is: 10s, unit: s }
@@ -483,7 +483,7 @@ zookeeper-sessions:
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServer.java#L1394]
     - what: "followers report their clients to the leader every half tick"
       lines: [https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java#L778]
-  missing: ["the leader hearing from its own clients immediately"]
+  missing: ["the shorter delay for clients that connect directly to the leader, which receives their pings immediately"]
   parameters:
     sessionTimeout: { is: 10s, unit: ms }
     tickTime: { is: 2s, unit: ms }

@@ -97,7 +97,7 @@ public record ExpectedObservation(
         var others = trace.stream().filter(this::isOfItsKind).toList();
         return nearest(others, phases)
                 .map(entry -> "there was none; the closest match was " + described(entry))
-                .orElse("no " + pattern.name() + " was observed at all");
+                .orElse("the run has no '" + pattern.name() + "' observation");
     }
 
     /// Of the observations of this kind the one that has most of what was expected; of several such

@@ -80,7 +80,8 @@ class ExpectationsTest {
                 "{ at: 600ms, round-broken: { missing: [P1] } }",
                 "expected round-broken {missing: [P1]} at 10.600s, but there was none; the closest"
                         + " match was round-broken {missing: [P1, P2]} at 10.600s");
-        assertFinding("{ paused: {} }", "expected paused, but no paused was observed at all");
+        assertFinding(
+                "{ paused: {} }", "expected paused, but the run has no 'paused' observation");
     }
 
     @Test
@@ -101,7 +102,7 @@ class ExpectationsTest {
                         + " 11.000s");
         assertFinding(
                 "{ count: 1, paused: {} }",
-                "expected 1 × paused, but no paused was observed at all");
+                "expected 1 × paused, but the run has no 'paused' observation");
     }
 
     @Test

@@ -204,7 +204,7 @@ class FailureLogTest {
                         + " month may come first",
                 "node,down,up\\n|has no rows below the header",
                 "server,begun\\nn3,5|no column is named 'down'",
-                "n3,5,8|no column is named 'node' and 'down'",
+                "n3,5,8|no column is named 'node' or 'down'",
                 "node,down,up\\nn3,\"5,8\\nn1,6,7|log.csv:2:1: this line has 2 values"
             })
     void whatMayMeanTwoThingsIsAsked(String log, String message) throws IOException {

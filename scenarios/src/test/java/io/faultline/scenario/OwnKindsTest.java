@@ -272,7 +272,7 @@ class OwnKindsTest {
                     .isEqualTo(SimTime.of(Duration.ofSeconds(1)));
         }
         assertThatThrownBy(() -> sketch.threshold(HERE + ".Hums{region:eu}", "=0").scenario())
-                .hasMessageContaining("has no tag 'region'; its tags are during");
+                .hasMessageContaining("has no tag 'region'; available tags: during");
     }
 
     @Test

@@ -35,7 +35,7 @@ class SketchTest {
     // begin example
     private static final Sketch TWO_CRASHES =
             Scenario.v2("two-crashes")
-                    .about("two partitions crash one after the other while messages are lost")
+                    .about("two shards crash one after the other while messages are lost")
                     .partitions(12)
                     .with("topology.network.latency", "1ms..3ms")
                     .with("protocol.detector", "heartbeat-timeout")

@@ -436,7 +436,7 @@ class TagsTest {
         assertThatThrownBy(() -> parse(written, 1))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(
-                        "tags.yaml:37:3: %s has no tag 'durin'; its tags are %s"
+                        "tags.yaml:37:3: %s has no tag 'durin'; available tags: %s"
                                 .formatted(
                                         metric.key(),
                                         Names.listed(

@@ -253,7 +253,8 @@ public final class Suspension extends PostedEvent {
 
     @Override
     protected void run() {
-        throw new AssertionError("a suspension is resumed, not run");
+        throw new AssertionError(
+                "internal error: run() was called on a suspended event, which must be resumed");
     }
 
     /// Who waits for what, where, and since when.

@@ -33,7 +33,7 @@ public record DependencySettings(
     public DependencySettings {
         if (of.isEmpty()) {
             throw new IllegalArgumentException(
-                    "of must name at least one shard and its dependencies");
+                    "of (the map of dependencies) must have an entry, such as P1: [P0]");
         }
         Require.atLeast(1, "depth", depth);
         Require.notNegative("cooldown", cooldown);

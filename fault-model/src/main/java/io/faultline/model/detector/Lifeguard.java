@@ -13,8 +13,9 @@ import io.faultline.model.Setting;
 public record Lifeguard(
         @Setting(
                         value =
-                                "the number of local health levels; at the worst level, a member"
-                                        + " multiplies its wait for a response by this number",
+                                "the largest factor by which a member lengthens its response"
+                                        + " timeout when it suspects that it is itself slow"
+                                        + " (Lifeguard's local health multiplier)",
                         byDefault = "8")
                 int health,
         @Setting(

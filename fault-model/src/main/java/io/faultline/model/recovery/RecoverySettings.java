@@ -258,9 +258,9 @@ public record RecoverySettings(
 
     /// Who refuses operations while a partition is recovered.
     public enum Stops {
-        @Definition("the failed shard, if it can be reached; all other shards continue")
+        @Definition("only the failed shard stops, if it can be reached; all other shards continue")
         FAILED,
-        @Definition("all shards. The recovery waits for in-flight operations before it begins")
+        @Definition("all shards stop. The recovery waits for in-flight operations before it begins")
         ALL
     }
 }

@@ -19,7 +19,7 @@ public record Suspect(
         implements Action {
 
     public Suspect {
-        Require.some("suspect", "partitions", partitions);
+        Require.some("suspect", "shards in 'partitions'", partitions);
     }
 
     @Override

@@ -107,7 +107,7 @@ class DependentsTest {
         var second = Duration.ofSeconds(1);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DependencySettings(Map.of(), 10, second, second))
-                .withMessage("of must name at least one shard and its dependencies");
+                .withMessage("of (the map of dependencies) must have an entry, such as P1: [P0]");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DependencySettings(of, 0, second, second))
                 .withMessage("depth must be at least 1; got 0");

@@ -242,9 +242,9 @@ class HandlerTest {
     void actionsNeedPartitions() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Suspect(List.of(), Optional.empty()))
-                .withMessage("suspect must list one or more partitions");
+                .withMessage("suspect must list one or more shards in 'partitions'");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Confirm(List.of(), Optional.empty()))
-                .withMessage("confirm must list one or more partitions");
+                .withMessage("confirm must list one or more shards in 'partitions'");
     }
 }

@@ -42,7 +42,7 @@ public record Flapping() implements Diagnosis {
         boolean wasDown = history.trace().has(PartitionDown.class);
         return wasDown && history.lastFault().entry() >= 0
                 ? Sought.only(
-                        "all shards after the last fault ended at %s, and only live shards before"
+                        "live shards throughout, and all shards after the last fault ended at %s"
                                 .formatted(history.lastFault().at()))
                 : Sought.EVERYWHERE;
     }

@@ -160,8 +160,8 @@ public record QuorumLoss() implements Diagnosis {
             up.removeAll(out.keySet());
             var lines = new ArrayList<String>();
             lines.add(
-                    "%s of the shards must be up and connected; at the worst point, from %s, at most %s were"
-                            .formatted(needed, worst.time(), least));
+                    "%s of the shards must be up and connected; the count fell to %s or fewer at %s"
+                            .formatted(needed, least, worst.time()));
             lines.add("up and connected to the coordinator at that time: " + Ranks.inWords(up));
             for (var cause : DownCause.values()) {
                 var those = out.keySet().stream().filter(id -> out.get(id) == cause).toList();

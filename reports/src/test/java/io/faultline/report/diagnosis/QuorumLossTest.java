@@ -78,8 +78,8 @@ class QuorumLossTest {
                 crashes().at(400, new PartitionDown(p(3), DownCause.CUT_OFF), new QuorumGone(1, 3));
         assertThat(only(story).certificate().inShort(story.trace()))
                 .containsExactly(
-                        "3 of the shards must be up and connected; at the worst point, from 0.400s,"
-                                + " at most 1 were",
+                        "3 of the shards must be up and connected; the count fell to 1 or fewer"
+                                + " at 0.400s",
                         "up and connected to the coordinator at that time: P4",
                         "crashed at that time: P0–P2",
                         "cut off at that time: P3",

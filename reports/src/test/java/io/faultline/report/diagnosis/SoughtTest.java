@@ -71,8 +71,8 @@ class SoughtTest {
                         .at(900, new PartitionUp(p(1)), new FaultHealed(0, "message-loss"));
         assertThat(never("flapping", story).finding())
                 .isEqualTo(
-                        "not found; checked all shards after the last fault ended at 0.900s, and"
-                                + " only live shards before");
+                        "not found; checked live shards throughout, and all shards after the last"
+                                + " fault ended at 0.900s");
     }
 
     @Test

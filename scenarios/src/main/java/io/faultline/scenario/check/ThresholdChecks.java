@@ -101,13 +101,13 @@ final class ThresholdChecks extends Checks {
             } else if (!allowed.containsKey(tag)) {
                 problems.add(
                         place,
-                        "%s has no tag '%s'; its tags are %s%s%s"
+                        "%s has no tag '%s'; available tags: %s%s%s"
                                 .formatted(
                                         metric,
                                         tag,
                                         Names.listed(allowed.keySet()),
                                         Set.of("during", "by").containsAll(allowed.keySet())
-                                                ? ", because it measures the whole system"
+                                                ? " (the metric describes the whole system)"
                                                 : "",
                                         Names.hint(tag, allowed.keySet())));
             } else if (!given.add(tag)) {

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "compare",
         description = {
-            "Compares the stored results of two runs, two searches or two sweeps: figures,"
+            "Compares the stored results of two runs, two searches or two sweeps: metrics,"
                     + " failures, verdicts and settings. Runs with the same seed are paired.",
             "The exit code is 4 for a regression: significantly more runs fail, a single run has a"
                     + " more severe verdict, or a --fail-if condition is true. It is 2 if there was"
@@ -57,7 +57,7 @@ final class CompareCommand implements Callable<Integer> {
             names = "--figure",
             paramLabel = "NAME",
             description =
-                    "Compares only this figure, such as 'detection.latency p99'; may be repeated.")
+                    "Compares only this metric, such as 'detection.latency p99'; may be repeated.")
     private List<String> figures = new ArrayList<>();
 
     @Option(

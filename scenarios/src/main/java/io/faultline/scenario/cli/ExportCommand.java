@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
         description = {
             "Exports stored results in a format that other tools read.",
             "perfetto: the timeline of a run, for ui.perfetto.dev. prometheus and openmetrics: the"
-                    + " metric values. csv: every figure of every run."
+                    + " metric values. csv: all metric values of every run."
         },
         mixinStandardHelpOptions = true)
 final class ExportCommand implements Callable<Integer> {

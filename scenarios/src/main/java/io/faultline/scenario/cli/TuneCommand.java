@@ -52,7 +52,7 @@ final class TuneCommand extends CellsCommand {
             split = ",",
             defaultValue = "mistakes",
             description =
-                    "The figure to minimise among the settings that meet the goals. Default:"
+                    "The metric to minimise among the settings that meet the goals. Default:"
                             + " mistakes.")
     private List<String> minimised = new ArrayList<>();
 
@@ -60,7 +60,7 @@ final class TuneCommand extends CellsCommand {
             names = "--maximise",
             paramLabel = "METRIC",
             split = ",",
-            description = "The figure to maximise instead, such as health.ratio.")
+            description = "The metric to maximise instead, such as health.ratio.")
     private List<String> maximised = new ArrayList<>();
 
     @Option(

@@ -142,13 +142,12 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         said.add(
                 String.format(
                         Locale.ROOT,
-                        "collateral damage: %d failures, %d outages longer than %s; %.2f for each"
-                                + " of %d faults (R)",
-                        failed,
-                        consequences.pieces() - failed,
+                        "collateral damage: %s and %s longer than %s, from %s; %.2f per fault (R)",
+                        Quantity.count(failed, "failure"),
+                        Quantity.count(consequences.pieces() - failed, "outage"),
                         slo,
-                        consequences.reproduction(),
-                        consequences.faults()));
+                        Quantity.count(consequences.faults(), "fault"),
+                        consequences.reproduction()));
         var reach = consequences.reach();
         said.add(
                 "cumulative damage: %s; shards affected: %s; it spread for %s"

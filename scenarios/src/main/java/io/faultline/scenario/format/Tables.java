@@ -232,7 +232,7 @@ record Tables(Inputs inputs, Problems problems) {
                             .filter(Column::isNeeded)
                             .filter(column -> find(first.getFirst(), column.names()) < 0)
                             .map(column -> "'" + column.component().name() + "'")
-                            .collect(Collectors.joining(" and "));
+                            .collect(Collectors.joining(" or "));
             problems.add(
                     first.getFirst().getFirst().place(),
                     "no column is named %s; the first line must name the columns: %s"

@@ -74,8 +74,8 @@ public record WithoutEffect() implements Rule {
                             "protocol.",
                             List.of("barrier"),
                             WithoutEffect::isNoRoundOpened,
-                            "no round ever opens: shards neither work (barrier.work) nor arrive"
-                                    + " through the script"),
+                            "no shard ever reaches the barrier, so no round starts; set"
+                                    + " barrier.work or add an arrive action to the script"),
                     new Idle(
                             "workload.clients.",
                             List.of("backoff", "budget"),

@@ -52,7 +52,7 @@ public record Formula(String text) {
     /// limit.
     ///
     /// @param formulas all of the preset; one that takes the parameter as it is knows no limit
-    /// @return as in `counts as 40s: at least 2 * tickTime at most 20 * tickTime`
+    /// @return as in `is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime`
     static Optional<String> cut(
             String parameter, Collection<Formula> formulas, Map<String, Amount> parameters) {
         var own = SIGN + parameter;
@@ -67,7 +67,9 @@ public record Formula(String text) {
                                 "is clamped to %s: at %s"
                                         .formatted(
                                                 it.begin(parameters).text(),
-                                                it.text.substring(limits.length())));
+                                                it.text
+                                                        .substring(limits.length())
+                                                        .replace(" at ", " and at ")));
     }
 
     private static Amount value(String part, Map<String, Amount> parameters) {

@@ -217,7 +217,8 @@ final class SettingsFile {
                                 && path.isBelow(entry.key())) {
                     throw new ConfigException(
                             entry.place(),
-                            "the value of '%s' may set %s in an unsupported form; %s"
+                            ("cannot tell whether the value of '%s' sets %s, because its syntax"
+                                            + " is not supported; %s")
                                     .formatted(entry.key(), name, remedy(name)));
                 }
             }

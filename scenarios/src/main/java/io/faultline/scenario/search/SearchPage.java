@@ -136,13 +136,15 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var facts = new LinkedHashMap<String, String>();
         facts.put("Seeds", report.seeds());
         facts.put("Failure rate", capital(report.probability()));
+        long different = summary.runs(RunRecord.NOT_REPEATABLE);
         facts.put(
                 "Determinism",
-                "%s of %s rerun, %s diverged"
-                        .formatted(
-                                Quantity.count(summary.twice()),
-                                Quantity.count(summary.runs(), "run"),
-                                Quantity.count(summary.runs(RunRecord.NOT_REPEATABLE))));
+                different == 0
+                        ? "%s of %s rerun, 0 diverged"
+                                .formatted(
+                                        Quantity.count(summary.twice()),
+                                        Quantity.count(summary.runs(), "run"))
+                        : Quantity.count(different, "run") + " diverged when rerun");
         facts.put("Version", report.version());
         CampaignHtml.facts(facts, html);
     }

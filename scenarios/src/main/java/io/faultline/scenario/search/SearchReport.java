@@ -238,10 +238,10 @@ public record SearchReport(
                                 Quantity.count(summary.runs(2))));
         long different = summary.runs(RunRecord.NOT_REPEATABLE);
         lines.add(
-                "determinism    %s rerun, %s diverged"
-                                .formatted(
-                                        Quantity.count(summary.twice(), "run"),
-                                        different == 0 ? "none" : Quantity.count(different))
+                "determinism    "
+                        + (different == 0
+                                ? Quantity.count(summary.twice(), "run") + " rerun, none diverged"
+                                : Quantity.count(different, "run") + " diverged when rerun")
                         + (wereFailuresRerun()
                                 ? "; the first failure of each kind was rerun in a fresh JVM"
                                 : ""));
@@ -258,14 +258,13 @@ public record SearchReport(
                     .limit(1)
                     .forEach(finding ->
                             lines.add(
-                                    "    seed %s: %s"
-                                            .formatted(
-                                                    group.seed(),
-                                                    brokenOff(
-                                                            finding.getValue(),
-                                                            plan.scenario().programs().isPresent()
-                                                                    || new Signature(entry.getKey())
-                                                                            .isProvisional()))));
+                                    seedLine(
+                                            group.seed(),
+                                            brokenOff(
+                                                    finding.getValue(),
+                                                    plan.scenario().programs().isPresent()
+                                                            || new Signature(entry.getKey())
+                                                                    .isProvisional()))));
             lines.add("    reproduce: " + replay(group.seed()));
             if (shrunk.containsKey(entry.getKey())) {
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
@@ -293,6 +292,12 @@ public record SearchReport(
         return String.join("\n", lines) + "\n";
     }
 
+    /// A finding with its seed, which some findings already begin with.
+    private static String seedLine(long seed, String finding) {
+        var name = "seed " + seed;
+        return "    " + (finding.startsWith(name + " ") ? finding : name + ": " + finding);
+    }
+
     /// Earlier releases did not rerun theirs.
     private boolean wereFailuresRerun() {
         return plan.scenario().programs().isPresent()
@@ -304,7 +309,12 @@ public record SearchReport(
     private String apart() {
         var all =
                 neverHitTogether().entrySet().stream()
-                        .map(it -> it.getKey() + " and " + String.join(", ", it.getValue()))
+                        .map(it ->
+                                "%s with the recovery phase%s %s"
+                                        .formatted(
+                                                it.getKey(),
+                                                it.getValue().size() == 1 ? "" : "s",
+                                                String.join(", ", it.getValue())))
                         .toList();
         return all.getFirst()
                 + (all.size() == 1

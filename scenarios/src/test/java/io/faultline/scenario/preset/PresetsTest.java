@@ -116,8 +116,9 @@ class PresetsTest {
         assertThat(remarks)
                 .containsExactly(
                         "preset 'patroni' models only part of the system; it omits the 1 s to 1.5 s"
-                            + " that a promoted replica needs before it accepts writes; attempts to"
-                            + " restart PostgreSQL for up to 300 s if only PostgreSQL has failed;"
+                            + " that a promoted replica needs before it accepts writes; the period"
+                            + " of up to 300 s in which Patroni tries to restart PostgreSQL if only"
+                            + " PostgreSQL has failed;"
                             + " the rule that only the lock holder accepts writes (here, every"
                             + " member serves its clients)");
     }
@@ -128,9 +129,9 @@ class PresetsTest {
             nullValues = "-",
             textBlock =
                     """
-                    { kind: zookeeper-sessions, sessionTimeout: 90000 } | sessionTimeout 90s is clamped to 40s: at least 2 * tickTime at most 20 * tickTime
-                    { kind: zookeeper-sessions, sessionTimeout: 1000 }  | sessionTimeout 1s is clamped to 4s: at least 2 * tickTime at most 20 * tickTime
-                    { kind: zookeeper-sessions, minSessionTimeout: 24000 } | sessionTimeout 10s is clamped to 24s: at least minSessionTimeout at most 20 * tickTime
+                    { kind: zookeeper-sessions, sessionTimeout: 90000 } | sessionTimeout 90s is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime
+                    { kind: zookeeper-sessions, sessionTimeout: 1000 }  | sessionTimeout 1s is clamped to 4s: at least 2 * tickTime and at most 20 * tickTime
+                    { kind: zookeeper-sessions, minSessionTimeout: 24000 } | sessionTimeout 10s is clamped to 24s: at least minSessionTimeout and at most 20 * tickTime
                     { kind: zookeeper-sessions, sessionTimeout: 40000 } | -
                     { kind: patroni, ttl: 10 }                          | ttl 10s is clamped to 20s: at least 20s
                     { kind: redis-cluster, cluster-node-timeout: 9000 } | -

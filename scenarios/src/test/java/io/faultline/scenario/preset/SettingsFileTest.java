@@ -163,8 +163,8 @@ class SettingsFileTest {
                     pekko | a.conf | include "a.conf" | includes form a cycle
                     pekko | a.conf | include required("gone.conf") | the required include 'gone.conf'
                     pekko | a.conf | pekko.cluster.failure-detector.threshold = ${PATH} | depends on a variable
-                    pekko | a.conf | pekko.cluster.failure-detector = ${elsewhere} | may set heartbeat-interval in an unsupported form
-                    pekko | a.conf | pekko.cluster = ${elsewhere} { failure-detector.threshold = 3 } | in an unsupported form
+                    pekko | a.conf | pekko.cluster.failure-detector = ${elsewhere} | sets heartbeat-interval, because its syntax is not supported
+                    pekko | a.conf | pekko.cluster = ${elsewhere} { failure-detector.threshold = 3 } | its syntax is not supported
                     hdfs | a.xml | <configuration>¶<property>¶</configuration> | a.xml:3:1: not valid XML
                     hdfs | a.xml | <!DOCTYPE c [<!ENTITY e SYSTEM "b.xml">]><configuration>&e;</configuration>§b.xml¶<property/> | the external entity 'e' is not read
                     hdfs | a.xml | <configuration><xi:include href="gone.xml"/></configuration> | no such file: gone.xml
@@ -176,7 +176,7 @@ class SettingsFileTest {
                     rabbitmq | advanced.config | [{kernel, [{net_ticktime, 120}]}] | expected '.'
                     etcd | a.env | ETCD_ELECTION_TIMEOUT=${T:-1000} | depends on a variable
                     etcd | a.yaml | a: { election-timeout: 1000 }¶b: { election-timeout: 2000 } | b.election-timeout = 2000 differs from a.election-timeout = 1000 in a.yaml:1
-                    cassandra | map.yaml | data: { cassandra.yaml: "phi_convict_threshold: 12" } | may set phi_convict_threshold in an unsupported form
+                    cassandra | map.yaml | data: { cassandra.yaml: "phi_convict_threshold: 12" } | sets phi_convict_threshold, because its syntax is not supported
                     patroni | a.yml | scope: a¶ ttl: : 3 | a.yml:2:5: not valid YAML
                     """)
     void aFileThatIsNotUnderstoodIsRefused(String preset, String name, String text, String error)

@@ -61,7 +61,9 @@ class SearchTest {
         assertThat(group.count()).isEqualTo(summary.failures());
         assertThat(report.text())
                 .contains("reproduce: ./faultline run lossy.yaml --seed " + group.seed())
-                .contains("never overlapped: crash and detecting, redistributing");
+                .contains(
+                        "never overlapped: crash with the recovery phases detecting,"
+                                + " redistributing");
         assertThat(report.failureProbability()).isPresent();
     }
 

@@ -49,7 +49,9 @@ final class Responses {
 
     private void read(Call call) {
         if (call.is(Operation.ADD) && isListed && SPACE.matcher(call.item()).find()) {
-            var problem = "adds an item with a space; spaces separate the items of a list";
+            var problem =
+                    "adds an item that contains a space; remove the space, because spaces separate"
+                            + " the items of a list";
             reject(call, call.begin(), problem, "add " + call.object());
         }
         var result = call.result().equals("null") && !written.contains("null") ? "" : call.result();
