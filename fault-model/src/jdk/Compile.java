@@ -128,8 +128,10 @@ class Compile {
                             to.withField("faultlineCode", ConstantDescs.CD_int, 0);
                             to.withField("faultlineHashCode", ConstantDescs.CD_int, 0);
                         }
-                        case "java/lang/VirtualThread" ->
-                                to.withField("faultlinePauses", ConstantDescs.CD_int, 0);
+                        case "java/lang/VirtualThread" -> {
+                            to.withField("faultlinePauses", ConstantDescs.CD_int, 0);
+                            to.withField("faultlineName", ConstantDescs.CD_String, 0);
+                        }
                         default -> {}
                     }
                 });

@@ -32,6 +32,7 @@ public final class WaitGraph {
     public static void externalSubmitRunContinuationOrThrow(VirtualThread thread) {
         if (thread.scheduler instanceof SimulatedJvm jvm) {
             jvm.waitGraph().live.put(thread.tid, thread);
+            ProgramThreadNames.label(thread);
         }
         thread.externalSubmitRunContinuationOrThrow();
     }

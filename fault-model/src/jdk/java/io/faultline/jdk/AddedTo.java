@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Gives a class of the JDK a method, in the place of one that it inherits or that is native. The
+/// Adds a method to a class of the JDK, replacing one that the class inherits or declares. The
 /// object is the first parameter.
 @Documented
 @Retention(RetentionPolicy.CLASS)

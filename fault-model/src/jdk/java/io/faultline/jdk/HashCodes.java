@@ -47,6 +47,9 @@ public final class HashCodes {
         long header = unsafe.getLong(constant, 0L);
         if (layout > 0 && (header & TAG) != IN_MONITOR && (header >>> SHIFT & MASK) == 0) {
             unsafe.compareAndSetLong(constant, 0L, header, header | (long) mixed(name) << SHIFT);
+            if (Debugging.IS_ON) {
+                DebuggerHashCodes.keep(mixed(name));
+            }
         }
     }
 
@@ -77,6 +80,32 @@ public final class HashCodes {
     }
 
     private static int of(Object object) {
+        return Debugging.IS_ON ? underDebugger(object) : inHeader(object);
+    }
+
+    /// Returns the code that the object would have if no debugger had seen it.
+    private static int underDebugger(Object object) {
+        var unsafe = Unsafe.getUnsafe();
+        long header = unsafe.getLong(object, 0L);
+        if ((header & TAG) == IN_MONITOR) {
+            header = unsafe.getLong(header & ~TAG);
+        }
+        int stored = inHeader(object);
+        if ((header >>> SHIFT & MASK) != 0 && DebuggerHashCodes.isHidden(stored)) {
+            var jvm = ProgramThreads.jvm();
+            var type = object.getClass();
+            if (isSharedLambda(type)) {
+                DebuggerHashCodes.replace(stored, mixed(common(type).hashCode()));
+            } else if (jvm != null) {
+                DebuggerHashCodes.replace(stored, jvm.hashCodes().next(type));
+            }
+        }
+        DebuggerHashCodes.keep(stored);
+        return DebuggerHashCodes.visible(stored);
+    }
+
+    /// Returns the code in the header of an object, after assigning one if necessary.
+    private static int inHeader(Object object) {
         var unsafe = Unsafe.getUnsafe();
         while (true) {
             long header = unsafe.getLong(object, 0L);

@@ -1,5 +1,7 @@
 package io.faultline.jdk;
 
+import jdk.internal.vm.ThreadStacks;
+
 import sun.nio.ch.Descriptors;
 import sun.nio.ch.OwnDisk;
 
@@ -116,9 +118,13 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
                             + " differ from those of JDK 25.0.3");
         }
         HashCodes.fix(Runtime.getRuntime(), 3);
+        if (Debugging.IS_ON) {
+            DebuggerHashCodes.keepAll();
+        }
         Initialising.beginWithPrograms();
         Current.jvm = ProgramThreads::jvm;
         Current.end = SimulatedJvm::endAll;
+        Current.stacks = SimulatedJvm::threadStacks;
         Current.dissect = () -> HeapShares.largest(ALL, lastRun);
     }
 
@@ -163,6 +169,14 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         ProgramManagement.forget();
     }
 
+    /// Called by [GuestJvm#threadStacks].
+    private static List<ThreadStack> threadStacks() {
+        return ALL.stream()
+                .filter(jvm -> !jvm.isOver)
+                .flatMap(jvm -> ThreadStacks.of(jvm.host, jvm.waitGraph.threads()).stream())
+                .toList();
+    }
+
     /// Frees the memory of programs that are over.
     private static void release() {
         ALL.removeIf(jvm -> jvm.isOver && jvm.letsGo());
@@ -188,6 +202,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     @Override
     public Object copy(Object what, ClassLoader loader) {
         return new Copying(loader).of(what);
+    }
+
+    /// The name of its host.
+    public String host() {
+        return host;
     }
 
     /// That of its threads.
@@ -438,7 +457,8 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
         @Override
         public String obstacle() {
-            return ProgramThreads.obstacle(++looks);
+            // A thread at a breakpoint looks like one that is stuck.
+            return Debugging.IS_ON ? null : ProgramThreads.obstacle(++looks);
         }
     }
 
@@ -579,6 +599,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         isOver = true;
         descriptors.closeAll();
         ClassPaths.close(loader);
+        waitGraph.threads().forEach(ProgramThreadNames::label);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.faultline.jdk;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -14,6 +15,9 @@ final class Current {
 
     /// Finds the one that holds the most memory.
     static Supplier<Optional<GuestJvm.Retained>> dissect = Optional::empty;
+
+    /// Takes a thread dump of them all.
+    static Supplier<List<GuestJvm.ThreadStack>> stacks = List::of;
 
     private Current() {}
 }

@@ -9,6 +9,9 @@ import java.util.function.Supplier;
 /// A program that runs in virtual time as if it had a JVM of its own.
 public interface GuestJvm {
 
+    /// The system property that is set in a JVM that was started for a debugger.
+    String DEBUG_PROPERTY = "faultline.debug";
+
     /// Starts a program; to be called in an event of a run.
     ///
     /// @param loader of the classes of the program, which no other program has: so its static
@@ -38,6 +41,17 @@ public interface GuestJvm {
     /// Ends all that there are, and frees their memory. To be called when their run is over.
     static void endAll() {
         Current.end.run();
+    }
+
+    /// One thread in a thread dump.
+    ///
+    /// @param stack its frames and locks, one per line, innermost first
+    record ThreadStack(String host, String name, Thread.State state, List<String> stack) {}
+
+    /// Returns the stacks of all live threads of all programs, without changing the run. No thread
+    /// of a program may be running.
+    static List<ThreadStack> threadStacks() {
+        return Current.stacks.get();
     }
 
     /// The memory that a program keeps from being collected.

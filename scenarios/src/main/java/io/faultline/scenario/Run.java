@@ -9,6 +9,7 @@ import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.execution.Inspection;
 import io.faultline.scenario.execution.MemoryWatch;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.execution.SimulationOutput;
@@ -142,6 +143,14 @@ public record Run(Result result, SimulationOutput remains) {
         var alteration = options.alteration();
         var scenario = alteration.applyTo(written.drawn());
         var remains = Runner.of(scenario).run(scenario, options);
+        options.watcher().judges();
+        return judged(scenario, options, remains);
+    }
+
+    /// Runs the programs of a scenario with thread dumps or under a debugger.
+    public static Run of(Scenario written, Options options, Inspection inspection) {
+        var scenario = options.alteration().applyTo(written.drawn());
+        var remains = inspection.run(scenario, options);
         options.watcher().judges();
         return judged(scenario, options, remains);
     }

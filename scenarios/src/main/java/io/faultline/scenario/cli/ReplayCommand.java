@@ -7,7 +7,7 @@ import io.faultline.report.Narration;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.Run;
+import io.faultline.scenario.cli.DebugOptions.Replay;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +35,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Mixin private RunSource source;
     @Mixin private ProgressOptions progress;
+    @Mixin private DebugOptions debug;
 
     @Option(
             names = "--from",
@@ -97,23 +98,29 @@ final class ReplayCommand implements Callable<Integer> {
         var meant = source.read();
         var expected = expected(meant.fingerprint());
         var err = spec.commandLine().getErr();
-        Run run;
+        Replay replay;
         try (var watch = new Watch(meant.scenario().phases().end(), err, progress.gauge())) {
-            run = Run.of(meant.scenario(), meant.command(), Version.text(), watch);
-            if (watch.isInterrupted()) {
+            replay = debug.replay(meant.scenario(), meant.command(), watch, err);
+            if (watch.isInterrupted() || replay.wasTerminated()) {
                 watch.silence();
-                print(run, Optional.empty(), false);
+                print(replay, Optional.empty(), false);
                 spec.commandLine().getOut().flush();
                 return Exit.INTERRUPTED;
             }
         }
+        var run = replay.run();
         boolean differs =
                 expected.filter(text -> !run.result().fingerprint().startsWith(text)).isPresent();
-        print(run, expected, differs);
+        print(replay, expected, differs);
         if (differs) {
             err.println(
                     "faultline: the rerun diverged: its fingerprint is %s; expected %s"
                             .formatted(run.result().fingerprint(), expected.get()));
+            if (debug.isDebugging()) {
+                err.println(
+                        "faultline: a debugger can change a run by setting variables or calling"
+                                + " methods, including toString()");
+            }
             return Exit.NOT_REPEATABLE;
         }
         var verdict = run.result().verdict();
@@ -136,11 +143,13 @@ final class ReplayCommand implements Callable<Integer> {
         return Optional.of(digits);
     }
 
-    private void print(Run run, Optional<String> expected, boolean differs) throws IOException {
-        var lines = lines(run.result().trace());
+    private void print(Replay replay, Optional<String> expected, boolean differs) throws IOException {
+        var run = replay.run();
+        boolean onlyDumps = debug.hasDumps() && from == null && to == null;
+        var lines = onlyDumps ? List.<Line>of() : lines(run.result().trace());
         var out = spec.commandLine().getOut();
         if (json) {
-            out.print(json(run, lines, expected, differs));
+            out.print(json(replay, lines, expected, differs));
             return;
         }
         out.println(run.result().scenario() + ", seed " + run.result().seed());
@@ -157,6 +166,7 @@ final class ReplayCommand implements Callable<Integer> {
                 }
             }
         }
+        replay.dumps().forEach(dump -> ThreadDumps.print(dump, out));
         run.failure().ifPresent(broken -> out.println(Printable.of(broken.getMessage())));
         out.println(
                 Kind.name(run.result().verdict().answer())
@@ -177,10 +187,10 @@ final class ReplayCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private static String json(
-            Run run, List<Line> lines, Optional<String> expected, boolean differs) {
-        var result = run.result();
-        return new JsonObject()
+    private String json(
+            Replay replay, List<Line> lines, Optional<String> expected, boolean differs) {
+        var result = replay.run().result();
+        var object = new JsonObject()
                 .with("scenario", result.scenario())
                 .with("seed", result.seed())
                 .with("seedText", Long.toString(result.seed()))
@@ -189,8 +199,8 @@ final class ReplayCommand implements Callable<Integer> {
                 .with("same", expected.map(_ -> !differs))
                 .with("verdict", result.verdict().answer())
                 .with("exitCode", result.verdict().exitCode())
-                .with("log", lines.stream().map(ReplayCommand::json))
-                .text();
+                .with("log", lines.stream().map(ReplayCommand::json));
+        return (debug.hasDumps() ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::json)) : object).text();
     }
 
     private static JsonObject json(Line line) {

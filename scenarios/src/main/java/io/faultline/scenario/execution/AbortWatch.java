@@ -15,6 +15,7 @@ import io.faultline.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Ends a run early if a threshold fails that shall end it.
 ///
@@ -62,6 +63,11 @@ record AbortWatch(SimTime end, Frame frame, List<Armed> armed) {
 
     /// Runs a simulation to its end, or until a threshold fails.
     public Ended run(Simulation simulation) {
+        return run(simulation, simulation::runUntil);
+    }
+
+    /// @param runUntil advances the simulation to a time
+    Ended run(Simulation simulation, Function<SimTime, Outcome> runUntil) {
         int seen = -1;
         int ripe = 0;
         if (!armed.isEmpty()) {
@@ -69,7 +75,7 @@ record AbortWatch(SimTime end, Frame frame, List<Armed> armed) {
             armed.forEach(a -> measuring.add(a.threshold.part(), frame));
             var next = SimTime.ZERO.plus(PERIOD);
             for (; next.isBefore(end); next = next.plus(PERIOD)) {
-                var outcome = simulation.runUntil(next);
+                var outcome = runUntil.apply(next);
                 if (outcome.ending() != Ending.END_TIME && outcome.ending() != Ending.EXHAUSTED) {
                     return Ended.byItself(outcome);
                 }
@@ -87,7 +93,7 @@ record AbortWatch(SimTime end, Frame frame, List<Armed> armed) {
                 }
             }
         }
-        return Ended.byItself(simulation.runUntil(end));
+        return Ended.byItself(runUntil.apply(end));
     }
 
     private List<Threshold> failed(Measuring measuring, SimTime now) {

@@ -32,16 +32,20 @@ public final class InProcessRunner implements Runner {
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
+        return run(scenario, options, Stops.none());
+    }
+
+    SimulationOutput run(Scenario scenario, Run.Options options, Stops stops) {
         var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
         if (scenario.programs().isEmpty()) {
-            return run(scenario, options, ready);
+            return run(scenario, options, ready, stops);
         }
         try (var memory = new ProgramMemory(ready.simulation)) {
-            return memory.checked(run(scenario, options, ready));
+            return memory.checked(run(scenario, options, ready, stops));
         }
     }
 
-    private static SimulationOutput run(Scenario scenario, Run.Options options, Ready ready) {
+    private static SimulationOutput run(Scenario scenario, Run.Options options, Ready ready, Stops stops) {
         var alteration = options.alteration();
         var simulation = ready.simulation;
         var memory = new MemoryWatch(simulation);
@@ -50,7 +54,7 @@ public final class InProcessRunner implements Runner {
         try {
             options.watcher().runs(Running.of(simulation));
             alteration.reroll().ifPresent(reroll -> reroll(simulation, reroll));
-            ended = AbortWatch.of(scenario).run(simulation);
+            ended = AbortWatch.of(scenario).run(simulation, end -> stops.runUntil(end, simulation, ready.world));
         } catch (SimulationException broken) {
             failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
             ended =

@@ -45,22 +45,26 @@ record RunJob(
 
     @Override
     public SimulationOutput run(Consumer<Running> watcher) {
-        Thread.currentThread()
-                .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
-        var source = new Source("the scenario", scenario);
-        var read = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
-        var remains =
-                new InProcessRunner()
-                        .run(
-                                read,
-                                new Run.Options(replay, "")
-                                        .altered(alteration)
-                                        .on(agenda)
-                                        .watchedBy(watcher::accept));
+        var remains = simulate(watcher, Stops.none());
         // Or else a program may still be at work, and this JVM is given up.
         if (remains.failure().isEmpty() && remains.memory().isEmpty()) {
             GuestJvm.endAll();
         }
         return remains;
+    }
+
+    /// Runs the simulation, and leaves its programs in memory.
+    SimulationOutput simulate(Consumer<Running> watcher, Stops stops) {
+        Thread.currentThread()
+                .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
+        var source = new Source("the scenario", scenario);
+        var read = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
+        return new InProcessRunner()
+                        .run(
+                                read,
+                                new Run.Options(replay, "")
+                                        .altered(alteration)
+                                        .on(agenda)
+                                        .watchedBy(watcher::accept), stops);
     }
 }

@@ -63,6 +63,15 @@ public final class WorkerPool {
         }
     }
 
+    /// Runs a job in a dedicated JVM, and does not repeat it if that JVM is killed.
+    ///
+    /// @param options for the JVM, beside the class path of this one
+    public static <T> T runOnce(List<String> options, Job<T> job, Consumer<Running> watcher) {
+        try (var jvm = new WorkerPool(() -> options).take()) {
+            return jvm.run(job, watcher).value();
+        }
+    }
+
     /// A pool with the same options and no JVM yet.
     public WorkerPool fresh() {
         return new WorkerPool(options);

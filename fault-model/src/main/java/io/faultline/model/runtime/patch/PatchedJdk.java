@@ -122,12 +122,13 @@ public final class PatchedJdk {
                 ClassTransform.dropping(element ->
                         element instanceof MethodModel had
                                 && methods.stream().anyMatch(method -> isSame(method, had)));
+        var model = ClassFile.of().parse(type);
         return ClassFile.of()
                 .transformClass(
-                        ClassFile.of().parse(type),
+                        model,
                         dropping.andThen(
                                 ClassTransform.endHandler(
-                                        to -> methods.forEach(method -> add(to, method)))));
+                                        to -> methods.forEach(method -> add(to, method, model)))));
     }
 
     private static boolean isSame(Replacement method, MethodModel had) {
@@ -135,13 +136,24 @@ public final class PatchedJdk {
                 && had.methodTypeSymbol().equals(method.type().dropParameterTypes(0, 1));
     }
 
-    private static void add(ClassBuilder to, Replacement method) {
+    private static void add(ClassBuilder to, Replacement method, ClassModel original) {
+        int flags =
+                original.methods().stream()
+                        .filter(had -> isSame(method, had))
+                        .map(had -> had.flags().flagsMask() & ~ClassFile.ACC_NATIVE)
+                        .findFirst()
+                        .orElse(ClassFile.ACC_PUBLIC);
         to.withMethodBody(
                 method.name(),
                 method.type().dropParameterTypes(0, 1),
-                ClassFile.ACC_PUBLIC,
+                flags,
                 code -> {
                     code.aload(0);
+                    for (int i = 1; i < method.type().parameterCount(); i++) {
+                        code.loadLocal(
+                                TypeKind.from(method.type().parameterType(i)),
+                                code.parameterSlot(i - 1));
+                    }
                     code.invokestatic(method.owner(), method.name(), method.type());
                     code.return_(TypeKind.from(method.type().returnType()));
                 });

@@ -1,0 +1,126 @@
+package jdk.internal.vm;
+
+import io.faultline.jdk.GuestJvm.ThreadStack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockOwners;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/// Takes a thread dump of a program without changing its run.
+///
+/// `Thread.getStackTrace` would change the run, because it schedules a runnable virtual thread
+/// again. Objects are compared by identity, because hashing one would change later hash codes.
+public final class ThreadStacks {
+
+    /// The classes that run threads in the simulation, which an ordinary thread dump does not show.
+    private static final List<String> RUNTIME =
+            List.of(
+                    "io.faultline.jdk.",
+                    "io.faultline.model.runtime.JavaProcess",
+                    "io.faultline.model.runtime.MainMethod",
+                    "java.lang.Program",
+                    "java.lang.System$",
+                    "java.lang.VirtualThread",
+                    "jdk.internal.vm.");
+
+    private ThreadStacks() {}
+
+    private record Snapshot(Thread thread, ThreadSnapshot taken) {
+
+        /// The object for which the thread is blocked, waiting or parked; null if there is none.
+        Object blocker() {
+            return taken.blocker == null ? null : taken.blocker.obj();
+        }
+
+        List<Object> monitorsAt(int depth) {
+            return taken.ownedMonitorsAt(depth).filter(it -> it != null && it != blocker()).toList();
+        }
+
+        boolean owns(Object monitor) {
+            for (int depth = 0; depth < taken.stackTrace().length; depth++) {
+                if (monitorsAt(depth).stream().anyMatch(it -> it == monitor)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /// Returns the stacks of the live threads of one program, none of which is running.
+    public static List<ThreadStack> of(String host, List<Thread> threads) {
+        var all = threads.stream().map(it -> new Snapshot(it, ThreadSnapshot.of(it))).toList();
+        return all.stream()
+                .map(it ->
+                        new ThreadStack(
+                                host,
+                                ProgramThreadNames.nameOrNumber(it.thread),
+                                it.thread.getState(),
+                                Stream.concat(awaited(it, all), frames(it).stream()).toList()))
+                .toList();
+    }
+
+    private static Stream<String> awaited(Snapshot waiting, List<Snapshot> all) {
+        var thread = waiting.thread;
+        if (LockOwners.of(thread) instanceof Thread owner) {
+            return Stream.of(
+                    "- waiting to lock " + type(LockSupport.getBlocker(thread)) + heldBy(owner));
+        }
+        var monitor = waiting.blocker();
+        if (monitor == null || monitor == LockSupport.getBlocker(thread)) {
+            return Stream.empty();
+        }
+        if (thread.getState() != Thread.State.BLOCKED) {
+            return Stream.of("- waiting on " + type(monitor));
+        }
+        var owner = all.stream().filter(it -> it.owns(monitor)).findFirst();
+        return Stream.of(
+                "- waiting to lock "
+                        + type(monitor)
+                        + owner.map(it -> heldBy(it.thread)).orElse(""));
+    }
+
+    private static String heldBy(Thread owner) {
+        return " held by \"" + ProgramThreadNames.nameOrNumber(owner) + "\"";
+    }
+
+    /// A hidden class keeps the name that it is first asked for, so only a program may ask.
+    private static String type(Object lock) {
+        var type = lock instanceof Class<?> locked ? locked : lock.getClass();
+        return (lock instanceof Class<?> ? "<class " : "<")
+                + (type.isHidden() ? "hidden" : type.getName())
+                + ">";
+    }
+
+    private static List<String> frames(Snapshot snapshot) {
+        var stack = snapshot.taken.stackTrace();
+        var lines = new ArrayList<String>();
+        for (int depth = 0; depth < end(stack); depth++) {
+            var type = stack[depth].getClassName();
+            if (type.equals("java.lang.ProgramThreads")
+                    && stack[depth].getMethodName().equals("outside")) {
+                lines.clear(); // A pinned thread waits inside the kernel.
+            } else if (RUNTIME.stream().noneMatch(type::startsWith)) {
+                lines.add("at " + stack[depth]);
+                snapshot.monitorsAt(depth).forEach(it -> lines.add("- locked " + type(it)));
+            }
+        }
+        return lines;
+    }
+
+    /// Cuts off the reflective call of the main method.
+    private static int end(StackTraceElement... stack) {
+        int end = stack.length;
+        while (end > 0 && !stack[end - 1].getClassName().endsWith(".runtime.MainMethod")) {
+            end--;
+        }
+        if (end == 0) {
+            return stack.length;
+        }
+        do {
+            end--;
+        } while (end > 0 && stack[end - 1].getModuleName() != null);
+        return end;
+    }
+}

@@ -1,0 +1,156 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.DebugServer;
+import io.faultline.scenario.execution.Inspection;
+import io.faultline.scenario.execution.ThreadDump;
+
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The options of `replay` that inspect programs: a debugger and thread dumps.
+final class DebugOptions {
+
+    private static final int DEFAULT_PORT = 5005;
+    private static final int LAST_PORT = 65_535;
+
+    @Option(
+            names = "--debug",
+            description =
+                    "Stops the programs and waits for a Java debugger, such as IntelliJ IDEA, VS"
+                            + " Code or jdb, on 127.0.0.1.")
+    private boolean debug;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "The virtual time at which --debug stops. Default: the start of the run.",
+            converter = Values.Length.class)
+    private Duration at;
+
+    @Option(
+            names = "--debug-port",
+            paramLabel = "PORT",
+            description = "The port for --debug; 0 selects a free port. Default: 5005.")
+    private Integer port;
+
+    @Option(
+            names = "--dump-at",
+            paramLabel = "TIME",
+            description =
+                    "Prints the stacks of all threads of all hosts at this virtual time, and events"
+                            + " only with --from or --to. May be repeated.",
+            converter = Values.Length.class)
+    private List<Duration> dumpsAt = new ArrayList<>();
+
+    /// A replay and its thread dumps.
+    ///
+    /// @param wasTerminated whether the debugger ended the run
+    record Replay(Run run, List<ThreadDump> dumps, boolean wasTerminated) {}
+
+    boolean isDebugging() {
+        return debug;
+    }
+
+    boolean hasDumps() {
+        return !dumpsAt.isEmpty();
+    }
+
+    /// Replays a scenario as the options specify.
+    Replay replay(Scenario scenario, String command, Watch watch, PrintWriter err) {
+        check(scenario);
+        var options = new Run.Options(command, Version.text()).watchedBy(watch);
+        if (!debug && !hasDumps()) {
+            return new Replay(Run.of(scenario, options), List.of(), false);
+        }
+        var times = dumpsAt.stream().map(SimTime::of).distinct().sorted().toList();
+        var server = debug ? Optional.of(listen(watch, err)) : Optional.<DebugServer>empty();
+        try {
+            var inspection = new Inspection(times, server);
+            var run = Run.of(scenario, options, inspection);
+            watch.silence();
+            if (server.filter(it -> !it.hasStopped()).isPresent()) {
+                missed(run, "--at", stop(), err);
+            }
+            times.stream()
+                    .skip(inspection.dumps().size())
+                    .forEach(time -> missed(run, "--dump-at", time, err));
+            return new Replay(
+                    run, inspection.dumps(), server.filter(DebugServer::wasTerminated).isPresent());
+        } finally {
+            server.ifPresent(DebugServer::close);
+        }
+    }
+
+    private void check(Scenario scenario) {
+        if (!debug && at != null) {
+            throw new Misuse(
+                    "--at must be used with --debug; use --dump-at for stacks, or --from for events");
+        }
+        if (!debug && port != null) {
+            throw new Misuse("--debug-port must be used with --debug");
+        }
+        if (port != null && (port < 0 || port > LAST_PORT)) {
+            throw new Misuse("--debug-port must be between 0 and 65535; got " + port);
+        }
+        if ((debug || hasDumps()) && !Inspection.isPossible(scenario)) {
+            throw new Misuse(
+                    "%s requires programs, but %s is a model and has no threads; use --from, --to and --step to follow its events"
+                            .formatted(debug ? "--debug" : "--dump-at", scenario.name()));
+        }
+        if (debug && !DebugServer.isAvailable()) {
+            throw new Misuse(
+                    "--debug requires the module jdk.jdwp.agent, which this Java runtime lacks; set"
+                            + " FAULTLINE_JAVA_HOME to a full JDK");
+        }
+        checkTime("--at", stop(), scenario);
+        dumpsAt.forEach(time -> checkTime("--dump-at", SimTime.of(time), scenario));
+    }
+
+    private static void checkTime(String option, SimTime time, Scenario scenario) {
+        var end = scenario.phases().end();
+        if (time.isAfter(end)) {
+            throw new Misuse(
+                    "%s must not be later than the end of the run, %s; got %s"
+                            .formatted(option, end, time));
+        }
+    }
+
+    private SimTime stop() {
+        return at == null ? SimTime.ZERO : SimTime.of(at);
+    }
+
+    private DebugServer listen(Watch watch, PrintWriter err) {
+        int chosen = port == null ? DEFAULT_PORT : port;
+        try {
+            return new DebugServer(
+                    chosen,
+                    stop(),
+                    address -> {
+                        watch.silence();
+                        err.println(
+                                "stopped at %s; waiting for a debugger on %s"
+                                        .formatted(stop(), address));
+                        err.println("attach your IDE to this address, or: jdb -attach " + address);
+                    });
+        } catch (IOException e) {
+            throw new Misuse(
+                    "cannot listen for a debugger on port %s: %s; choose another port with --debug-port"
+                            .formatted(chosen, e.getMessage()));
+        }
+    }
+
+    private static void missed(Run run, String option, SimTime time, PrintWriter err) {
+        err.println(
+                "faultline: the run ended at %s, before it reached %s %s"
+                        .formatted(run.result().outcome().clock(), option, time));
+    }
+}

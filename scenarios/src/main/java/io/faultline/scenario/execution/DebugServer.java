@@ -1,0 +1,187 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.jdk.GuestJvm;
+import io.faultline.kernel.Progress;
+import io.faultline.kernel.SimTime;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.execution.JdwpConnection.Packet;
+import io.faultline.scenario.worker.Running;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// Connects one debugger to a worker JVM at a virtual time, on the loopback interface only.
+///
+/// The JDWP agent can wait for a debugger only at start-up. So the worker's agent connects to this
+/// server, which runs the JVM until the stop. The server then accepts the debugger, sends it the
+/// `VM_START` event that it held back, and relays all packets. The debugger sees a JVM that was
+/// started with `suspend=y`. When either connection closes, the agent resumes the JVM.
+public final class DebugServer implements AutoCloseable {
+
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private final SimTime at;
+    private final Consumer<String> onStop;
+    private final ServerSocket forDebugger;
+    private final ServerSocket forAgent;
+    private final List<Closeable> sockets = new ArrayList<>();
+    private final CompletableFuture<Running> simulation = new CompletableFuture<>();
+    private boolean isClosed;
+    private volatile boolean hasStopped;
+    private volatile boolean wasTerminated;
+
+    /// Binds the port at once, so that a port in use is reported before the run.
+    ///
+    /// @param port the port for the debugger; 0 selects a free port
+    /// @param onStop receives the address for the debugger when the run has stopped
+    public DebugServer(int port, SimTime at, Consumer<String> onStop) throws IOException {
+        this.at = at;
+        this.onStop = onStop;
+        this.forDebugger = closeLater(new ServerSocket(port, 0, InetAddress.ofLiteral(LOOPBACK)));
+        this.forAgent = closeLater(new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK)));
+    }
+
+    /// Whether this Java runtime includes the JDWP agent.
+    public static boolean isAvailable() {
+        return ModuleFinder.ofSystem().find("jdk.jdwp.agent").isPresent();
+    }
+
+    SimTime at() {
+        return at;
+    }
+
+    /// Whether the run reached the time of the stop.
+    public boolean hasStopped() {
+        return hasStopped;
+    }
+
+    /// Whether the debugger asked the JVM to exit, which interrupts the run.
+    public boolean wasTerminated() {
+        return wasTerminated;
+    }
+
+    /// Starts to wait for a worker, and returns the JVM options that the worker needs.
+    List<String> start() {
+        Thread.ofPlatform().daemon().name("debugger").start(this::serve);
+        return List.of(
+                "-agentlib:jdwp=transport=dt_socket,server=n,suspend=y,quiet=y,"
+                        + "includevirtualthreads=y,address="
+                        + address(forAgent),
+                "-D" + GuestJvm.DEBUG_PROPERTY + "=true",
+                // Sequential identity hash codes; see DebuggerHashCodes in the patched JDK.
+                "-XX:+UnlockExperimentalVMOptions",
+                "-XX:hashCode=3");
+    }
+
+    /// Notifies a watcher of the simulation. An interrupt also disconnects the debugger, because a
+    /// suspended worker cannot stop its run.
+    void watch(Running running, Run.Watcher watcher) {
+        var debugged =
+                new Running() {
+                    @Override
+                    public Progress progress() {
+                        return running.progress();
+                    }
+
+                    @Override
+                    public void interrupt() {
+                        running.interrupt();
+                        close();
+                    }
+                };
+        watcher.runs(debugged);
+        simulation.complete(debugged);
+    }
+
+    private void serve() {
+        try {
+            var agent = new JdwpConnection(closeLater(forAgent.accept()));
+            forAgent.close();
+            agent.greet();
+            var vmStart = agent.read();
+            runUntilStop(agent);
+            var running = simulation.join();
+            hasStopped = true;
+            onStop.accept(address(forDebugger));
+            var debugger = acceptDebugger();
+            debugger.write(vmStart);
+            Thread.ofPlatform().daemon().name("debuggee").start(() -> relay(agent, debugger));
+            var command = debugger.read();
+            for (; !command.isExit(); command = debugger.read()) {
+                agent.write(command);
+            }
+            wasTerminated = true;
+            debugger.write(command.reply());
+            running.interrupt();
+        } catch (IOException _) {
+            close(); // The worker has ended, or the debugger has disconnected.
+        }
+    }
+
+    private static void runUntilStop(JdwpConnection agent) throws IOException {
+        agent.write(Packet.suspendWhenPrepared(1, InspectionJob.DebuggerStop.class));
+        agent.write(Packet.resume(2));
+        int replies = 0;
+        boolean isStopped = false;
+        while (replies < 2 || !isStopped) {
+            var packet = agent.read();
+            replies += packet.isReply() ? 1 : 0;
+            isStopped |= packet.isClassPrepareEvent();
+        }
+    }
+
+    private JdwpConnection acceptDebugger() throws IOException {
+        while (true) {
+            var socket = closeLater(forDebugger.accept());
+            try {
+                var debugger = new JdwpConnection(socket);
+                debugger.answerGreeting();
+                forDebugger.close();
+                return debugger;
+            } catch (IOException _) {
+                socket.close(); // Not a debugger: some tools first check whether the port is open.
+            }
+        }
+    }
+
+    private void relay(JdwpConnection from, JdwpConnection to) {
+        try {
+            while (true) {
+                to.write(from.read());
+            }
+        } catch (IOException _) {
+            close();
+        }
+    }
+
+    private static String address(ServerSocket socket) {
+        return LOOPBACK + ":" + socket.getLocalPort();
+    }
+
+    private synchronized <S extends Closeable> S closeLater(S socket) {
+        sockets.add(socket);
+        if (isClosed) {
+            close();
+        }
+        return socket;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        for (var socket : sockets) {
+            try {
+                socket.close();
+            } catch (IOException _) {
+                // The socket is of no further use.
+            }
+        }
+    }
+}

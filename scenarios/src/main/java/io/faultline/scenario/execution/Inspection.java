@@ -1,0 +1,58 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.worker.AbandonedJobException;
+import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.WorkerPool;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Executes one run of programs in a dedicated worker JVM, with thread dumps or under a debugger.
+public final class Inspection {
+
+    private final List<SimTime> dumpsAt;
+    private final Optional<DebugServer> debugServer;
+    private List<ThreadDump> dumps = List.of();
+
+    /// @param dumpsAt the times of the thread dumps
+    public Inspection(List<SimTime> dumpsAt, Optional<DebugServer> debugServer) {
+        this.dumpsAt = List.copyOf(dumpsAt);
+        this.debugServer = debugServer;
+    }
+
+    /// Whether a scenario has threads to inspect. A model has none.
+    public static boolean isPossible(Scenario scenario) {
+        return Runner.of(scenario) instanceof ForkedRunner;
+    }
+
+    /// Like [Runner#run].
+    public SimulationOutput run(Scenario scenario, Run.Options options) {
+        var job =
+                new InspectionJob(
+                        RunJob.of(scenario, options), dumpsAt, debugServer.map(DebugServer::at));
+        var jvmOptions = new ArrayList<>(ForkedRunner.options(System.getProperty("os.name")));
+        debugServer.ifPresent(server -> jvmOptions.addAll(server.start()));
+        try {
+            var output = WorkerPool.runOnce(jvmOptions, job, running -> watch(running, options));
+            dumps = output.dumps();
+            return output.simulation();
+        } catch (AbandonedJobException _) {
+            return SimulationOutput.abandoned();
+        }
+    }
+
+    private void watch(Running running, Run.Options options) {
+        debugServer.ifPresentOrElse(
+                server -> server.watch(running, options.watcher()),
+                () -> options.watcher().runs(running));
+    }
+
+    /// The thread dumps in order of time, without those that were due after the run had ended.
+    public List<ThreadDump> dumps() {
+        return dumps;
+    }
+}

@@ -1,0 +1,49 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.scenario.worker.Job;
+import io.faultline.scenario.worker.Running;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The part of an [Inspection] that runs in the worker JVM. The worker must be discarded
+/// afterwards: its programs are not cleaned up, since a debugger may still be reading their threads.
+///
+/// @param dumpsAt the times of the thread dumps
+/// @param debugAt the time at which a debugger takes over
+record InspectionJob(RunJob job, List<SimTime> dumpsAt, Optional<SimTime> debugAt)
+        implements Job<InspectionJob.Output> {
+
+    record Output(SimulationOutput simulation, List<ThreadDump> dumps) {}
+
+    /// [DebugServer] has the JVM suspend all threads when this class is prepared.
+    static final class DebuggerStop {
+        private DebuggerStop() {}
+
+        static void reach() {
+            // The first call prepares the class.
+        }
+    }
+
+    @Override
+    public Output run(Consumer<Running> watcher) {
+        var times = new ArrayList<>(dumpsAt);
+        debugAt.ifPresent(times::add);
+        var dumps = new ArrayList<ThreadDump>();
+        var stops =
+                new Stops(
+                        times,
+                        (now, world) -> {
+                            if (dumpsAt.contains(now)) {
+                                dumps.add(ThreadDump.of(now, world));
+                            }
+                            if (debugAt.equals(Optional.of(now))) {
+                                DebuggerStop.reach();
+                            }
+                        });
+        return new Output(job.simulate(watcher, stops), dumps);
+    }
+}

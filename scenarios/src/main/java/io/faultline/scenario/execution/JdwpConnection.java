@@ -1,0 +1,130 @@
+package io.faultline.scenario.execution;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/// One end of a connection that speaks the Java Debug Wire Protocol. JDI cannot be used for this,
+/// because it cannot hand a session over to another debugger.
+final class JdwpConnection {
+
+    private static final byte[] HANDSHAKE = "JDWP-Handshake".getBytes(US_ASCII);
+    private static final int HANDSHAKE_MILLIS = 5_000;
+
+    private final Socket socket;
+    private final DataInputStream in;
+
+    JdwpConnection(Socket socket) throws IOException {
+        this.socket = socket;
+        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        socket.setTcpNoDelay(true);
+    }
+
+    /// A command or a reply, with its header: length, id, flags, and command or error code.
+    record Packet(ByteBuffer bytes) {
+
+        private static final int ID = 4;
+        private static final int FLAGS = 8;
+        private static final int CODE = 9;
+        private static final int HEADER = 11;
+        private static final byte REPLY = (byte) 0x80;
+
+        // The high byte is the command set, and the low byte is the command.
+        private static final short RESUME = 0x0109;
+        private static final short EXIT = 0x010A;
+        private static final short SET_EVENT_REQUEST = 0x0F01;
+        private static final short EVENTS = 0x4064;
+
+        private static final byte CLASS_PREPARE = 8;
+        private static final byte SUSPEND_ALL = 2;
+        private static final byte CLASS_MATCH = 5;
+
+        /// The offset of the kind of the first event, after the suspend policy and the count.
+        private static final int EVENT_KIND = HEADER + 1 + Integer.BYTES;
+
+        static Packet resume(int id) {
+            return new Packet(header(0, id, (byte) 0, RESUME));
+        }
+
+        /// Requests that all threads are suspended when a class is prepared.
+        static Packet suspendWhenPrepared(int id, Class<?> type) {
+            var name = type.getName().getBytes(US_ASCII);
+            return new Packet(
+                    header(3 + 2 * Integer.BYTES + name.length, id, (byte) 0, SET_EVENT_REQUEST)
+                            .put(CLASS_PREPARE)
+                            .put(SUSPEND_ALL)
+                            .putInt(1)
+                            .put(CLASS_MATCH)
+                            .putInt(name.length)
+                            .put(name));
+        }
+
+        private static ByteBuffer header(int data, int id, byte flags, short code) {
+            int length = HEADER + data;
+            return ByteBuffer.allocate(length).putInt(length).putInt(id).put(flags).putShort(code);
+        }
+
+        /// An empty reply that reports success.
+        Packet reply() {
+            return new Packet(header(0, bytes.getInt(ID), REPLY, (short) 0));
+        }
+
+        boolean isReply() {
+            return (bytes.get(FLAGS) & REPLY) != 0;
+        }
+
+        boolean isExit() {
+            return is(EXIT);
+        }
+
+        boolean isClassPrepareEvent() {
+            return is(EVENTS) && bytes.get(EVENT_KIND) == CLASS_PREPARE;
+        }
+
+        private boolean is(short command) {
+            return !isReply() && bytes.getShort(CODE) == command;
+        }
+    }
+
+    /// Makes the handshake in the role of the debugger.
+    void greet() throws IOException {
+        socket.getOutputStream().write(HANDSHAKE);
+        readHandshake();
+    }
+
+    /// Makes the handshake in the role of the JVM.
+    void answerGreeting() throws IOException {
+        socket.setSoTimeout(HANDSHAKE_MILLIS);
+        readHandshake();
+        socket.setSoTimeout(0);
+        socket.getOutputStream().write(HANDSHAKE);
+    }
+
+    private void readHandshake() throws IOException {
+        if (!Arrays.equals(in.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
+            throw new ProtocolException("not a JDWP handshake");
+        }
+    }
+
+    Packet read() throws IOException {
+        int length = in.readInt();
+        if (length < Packet.HEADER) {
+            throw new ProtocolException("not a JDWP packet");
+        }
+        var rest = in.readNBytes(length - Integer.BYTES);
+        if (rest.length < length - Integer.BYTES) {
+            throw new ProtocolException("a JDWP packet is incomplete");
+        }
+        return new Packet(ByteBuffer.allocate(length).putInt(length).put(rest));
+    }
+
+    synchronized void write(Packet packet) throws IOException {
+        socket.getOutputStream().write(packet.bytes.array());
+    }
+}

@@ -1,0 +1,45 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.Outcome.Ending;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.model.World;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/// The virtual times at which one run is inspected. The run stops before the first event of such a
+/// time. A stop is not an event, so it does not change the run.
+final class Stops {
+
+    private final NavigableSet<SimTime> pending;
+    private final BiConsumer<SimTime, World> inspect;
+
+    Stops(Collection<SimTime> times, BiConsumer<SimTime, World> inspect) {
+        this.pending = new TreeSet<>(times);
+        this.inspect = inspect;
+    }
+
+    static Stops none() {
+        return new Stops(List.of(), (_, _) -> {});
+    }
+
+    /// Like [Simulation#runUntil(SimTime)], but makes the stops on the way.
+    Outcome runUntil(SimTime end, Simulation simulation, World world) {
+        while (!pending.isEmpty() && !pending.first().isAfter(end)) {
+            var stop = pending.removeFirst();
+            if (stop.isAfter(simulation.now())) {
+                var outcome = simulation.runUntil(new SimTime(stop.nanos() - 1));
+                if (outcome.ending() != Ending.END_TIME && outcome.ending() != Ending.EXHAUSTED) {
+                    return outcome;
+                }
+            }
+            inspect.accept(stop, world);
+        }
+        return simulation.runUntil(end);
+    }
+}
