@@ -27,6 +27,9 @@ public final class DebugServer implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
 
+    /// The classes that steps skip: the patch inserts calls to them in every loop and system call.
+    private static final String RUNTIME = "io.faultline.*";
+
     private final SimTime at;
     private final Consumer<String> onStop;
     private final ServerSocket forDebugger;
@@ -115,7 +118,7 @@ public final class DebugServer implements AutoCloseable {
             Thread.ofPlatform().daemon().name("debuggee").start(() -> relay(agent, debugger));
             var command = debugger.read();
             for (; !command.isExit(); command = debugger.read()) {
-                agent.write(command);
+                agent.write(command.isStepRequest() ? command.skipping(RUNTIME) : command);
             }
             wasTerminated = true;
             debugger.write(command.reply());

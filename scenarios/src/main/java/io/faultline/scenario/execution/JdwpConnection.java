@@ -41,9 +41,14 @@ final class JdwpConnection {
         private static final short SET_EVENT_REQUEST = 0x0F01;
         private static final short EVENTS = 0x4064;
 
+        private static final byte SINGLE_STEP = 1;
         private static final byte CLASS_PREPARE = 8;
         private static final byte SUSPEND_ALL = 2;
         private static final byte CLASS_MATCH = 5;
+        private static final byte CLASS_EXCLUDE = 6;
+
+        /// The offset of the number of modifiers in a request, after its kind and suspend policy.
+        private static final int MODIFIER_COUNT = HEADER + 2;
 
         /// The offset of the kind of the first event, after the suspend policy and the count.
         private static final int EVENT_KIND = HEADER + 1 + Integer.BYTES;
@@ -70,6 +75,22 @@ final class JdwpConnection {
             return ByteBuffer.allocate(length).putInt(length).putInt(id).put(flags).putShort(code);
         }
 
+        /// Makes a step request skip the classes that match a pattern. The filter comes first, so
+        /// that a count does not include the skipped steps.
+        Packet skipping(String classPattern) {
+            var pattern = classPattern.getBytes(US_ASCII);
+            int modifiers = MODIFIER_COUNT + Integer.BYTES;
+            int data = bytes.capacity() - HEADER + 1 + Integer.BYTES + pattern.length;
+            return new Packet(
+                    header(data, bytes.getInt(ID), (byte) 0, SET_EVENT_REQUEST)
+                            .put(bytes.slice(HEADER, 2))
+                            .putInt(bytes.getInt(MODIFIER_COUNT) + 1)
+                            .put(CLASS_EXCLUDE)
+                            .putInt(pattern.length)
+                            .put(pattern)
+                            .put(bytes.slice(modifiers, bytes.capacity() - modifiers)));
+        }
+
         /// An empty reply that reports success.
         Packet reply() {
             return new Packet(header(0, bytes.getInt(ID), REPLY, (short) 0));
@@ -81,6 +102,12 @@ final class JdwpConnection {
 
         boolean isExit() {
             return is(EXIT);
+        }
+
+        boolean isStepRequest() {
+            return is(SET_EVENT_REQUEST)
+                    && bytes.capacity() >= MODIFIER_COUNT + Integer.BYTES
+                    && bytes.get(HEADER) == SINGLE_STEP;
         }
 
         boolean isClassPrepareEvent() {

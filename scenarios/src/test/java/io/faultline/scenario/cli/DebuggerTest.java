@@ -118,7 +118,11 @@ class DebuggerTest {
                 .isEqualTo(2);
         assertThat(locals.get(frame.visibleVariableByName("token")).type().name())
                 .isEqualTo("Rounds$Token");
-        assertThat(stepOver(vm, thread)).isEqualTo(PAUSE_LINE + 1);
+        assertThat(step(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:21");
+        assertThat(step(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:17");
+        assertThat(step(vm, thread, StepRequest.STEP_INTO))
+                .as("a step skips the call that Faultline inserts into the loop")
+                .isEqualTo("Rounds:18");
         vm.dispose();
 
         var cli = replay.finish();
@@ -141,7 +145,7 @@ class DebuggerTest {
         var vm = replay.attach();
         var thread = runToBreakpoint(vm, EventRequest.SUSPEND_EVENT_THREAD);
         assertThat(vm.eventQueue().remove(14_000)).as("the end of the JVM").isNull();
-        assertThat(stepOver(vm, thread)).isEqualTo(PAUSE_LINE + 1);
+        assertThat(step(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:21");
         vm.dispose();
         assertThat(replay.finish().out()).contains(", as recorded");
     }
@@ -206,12 +210,16 @@ class DebuggerTest {
     }
 
     /// Returns the line at which the thread stops next.
-    private static int stepOver(VirtualMachine vm, ThreadReference thread) throws Exception {
-        vm.eventRequestManager()
-                .createStepRequest(thread, StepRequest.STEP_LINE, StepRequest.STEP_OVER)
-                .enable();
+    private static String step(VirtualMachine vm, ThreadReference thread, int depth) throws Exception {
+        var requests = vm.eventRequestManager();
+        var request = requests.createStepRequest(thread, StepRequest.STEP_LINE, depth);
+        List.of("java.*", "jdk.*", "sun.*").forEach(request::addClassExclusionFilter);
+        request.addCountFilter(1);
+        request.enable();
         vm.resume();
-        return next(vm, StepEvent.class).location().lineNumber();
+        var location = next(vm, StepEvent.class).location();
+        requests.deleteEventRequest(request);
+        return location.declaringType().name() + ":" + location.lineNumber();
     }
 
     private static <E extends Event> E next(VirtualMachine vm, Class<E> kind)
