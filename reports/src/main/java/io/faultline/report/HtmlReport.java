@@ -50,6 +50,10 @@ public record HtmlReport() implements Report {
     private static String page(Result result) {
         var title =
                 Kind.name(result.verdict().answer()) + ": " + result.scenario() + " – Faultline";
+        var programs = result.programs();
+        if (programs.isPresent()) {
+            return ProgramReport.page(title, result, programs.get());
+        }
         var cluster = ClusterMap.of(result);
         return Html.page(
                 title,
@@ -64,6 +68,7 @@ public record HtmlReport() implements Report {
         result.impact().ifPresent(impact -> ImpactWording.table(impact).write(html));
         expectations(result, html);
         findings(result, html);
+        aboutFindings(result, html);
         threadFailures(result, html);
         var figures = Figure.all();
         section("when", "Timeline", html);
@@ -89,7 +94,7 @@ public record HtmlReport() implements Report {
         return Instants.until(result.outcome().clock());
     }
 
-    private static void banner(Result result, Html html) {
+    static void banner(Result result, Html html) {
         var verdict = result.verdict();
         var times = times(result);
         var answer = Kind.name(verdict.answer());
@@ -141,7 +146,7 @@ public record HtmlReport() implements Report {
                 what, times.in(Html.capital(sentence)));
     }
 
-    private static void facts(Result result, Html html) {
+    static void facts(Result result, Html html) {
         var outcome = result.outcome();
         var facts = new LinkedHashMap<String, String>();
         facts.put("Seed", Long.toString(result.seed()));
@@ -163,7 +168,7 @@ public record HtmlReport() implements Report {
                 result.fingerprint());
     }
 
-    private static void expectations(Result result, Html html) {
+    static void expectations(Result result, Html html) {
         section("expectations", "Expectations", html);
         var urgent = new ArrayList<Judgement>();
         var held = new ArrayList<Judgement>();
@@ -200,7 +205,7 @@ public record HtmlReport() implements Report {
         html.raw("</tbody></table></div>\n");
     }
 
-    private static void findings(Result result, Html html) {
+    static void findings(Result result, Html html) {
         if (result.findings().isEmpty() && result.found().isEmpty()) {
             return;
         }
@@ -226,6 +231,12 @@ public record HtmlReport() implements Report {
             html.raw("<div class=\"card finding\">");
             findings(indices, result, html);
             html.raw("</div>\n");
+        }
+    }
+
+    private static void aboutFindings(Result result, Html html) {
+        if (result.findings().isEmpty() && result.found().isEmpty()) {
+            return;
         }
         html.raw(
                 "<p class=\"note\">Faultline checks every run for known failure patterns and"
@@ -441,7 +452,7 @@ public record HtmlReport() implements Report {
                 times.of(entry.time()), topic, topic, Html.capital(said.text()), entry.actor());
     }
 
-    private static void next(Result result, Html html) {
+    static void next(Result result, Html html) {
         section("next", "Reproduce the run", html);
         html.raw("<div class=\"card\"><p>This command reproduces the run exactly:</p>");
         html.write("<div class=\"command\"><code id=\"command\">%s</code>", result.replay());
@@ -452,7 +463,7 @@ public record HtmlReport() implements Report {
         html.raw(" histograms.</p></div>\n");
     }
 
-    private static void section(String id, String title, Html html) {
+    static void section(String id, String title, Html html) {
         html.write("<h2 id=\"%s\">%s</h2>\n", id, title);
     }
 }

@@ -71,6 +71,7 @@ public record JsonResult() implements Report {
                         Optional.of(ThreadFailure.in(result.trace()))
                                 .filter(failures -> !failures.isEmpty())
                                 .map(failures -> failures.stream().map(ThreadFailure::json)))
+                .with("evidence", Optional.of(result.evidence()).filter(it -> !it.isEmpty()))
                 .with("metrics", measurements(result.measurements()));
     }
 

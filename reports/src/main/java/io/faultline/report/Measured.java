@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// What was measured in a run, on its page: latencies and counts, each with its meaning behind its
 /// name. Those that say nothing are folded away.
@@ -27,17 +28,30 @@ final class Measured {
     private static final Set<String> NONE = Set.of("0", "0 %", "–");
 
     private final Result result;
+    private final Predicate<String> isShown;
     private final Html html;
 
-    private Measured(Result result, Html html) {
+    private Measured(Result result, Predicate<String> isShown, Html html) {
         this.result = result;
+        this.isShown = isShown;
         this.html = html;
     }
 
     static void write(Result result, Html html) {
-        var measured = new Measured(result, html);
+        var measured = new Measured(result, _ -> true, html);
         measured.latencies();
         measured.counts();
+    }
+
+    /// Omits the metrics of messages, which for programs only repeat the configured network.
+    static void writeForPrograms(Result result, Html html) {
+        Predicate<String> isShown = name -> !name.startsWith("message");
+        if (result.measurements().keySet().stream().anyMatch(isShown)) {
+            HtmlReport.section("metrics", "Metrics", html);
+            var measured = new Measured(result, isShown, html);
+            measured.latencies();
+            measured.counts();
+        }
     }
 
     private void begin(String title) {
@@ -51,6 +65,9 @@ final class Measured {
         var rows = new LinkedHashMap<String, Samples>();
         result.latencies()
                 .forEach((name, samples) -> {
+                    if (!isShown.test(name)) {
+                        return;
+                    }
                     if (samples.count() == 0) {
                         without.add(name);
                     } else {
@@ -93,7 +110,7 @@ final class Measured {
         var values = new LinkedHashMap<String, String>();
         result.measurements()
                 .forEach((name, measurement) -> {
-                    if (!(measurement instanceof Samples)) {
+                    if (isShown.test(name) && !(measurement instanceof Samples)) {
                         values.put(name, value(measurement));
                     }
                 });

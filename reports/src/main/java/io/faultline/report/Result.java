@@ -6,12 +6,16 @@ import io.faultline.model.Kind;
 import io.faultline.model.cluster.Location;
 import io.faultline.model.cluster.Parting;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Samples;
+import io.faultline.report.program.Evidence;
+import io.faultline.report.program.ProgramRun;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
@@ -47,6 +51,7 @@ import java.util.stream.Stream;
 /// @param replay the command that repeats the run
 /// @param version the version of the product
 /// @param impact what the faults cost the users; empty unless the system is a model with shards
+/// @param roles the roles of programs that the scenario defines
 public record Result(
         String scenario,
         long seed,
@@ -64,7 +69,8 @@ public record Result(
         List<Parting> partings,
         String replay,
         String version,
-        Optional<Impact> impact) {
+        Optional<Impact> impact,
+        Optional<Roles> roles) {
 
     /// A result that does not say what its faults cost.
     public Result(
@@ -101,6 +107,7 @@ public record Result(
                 partings,
                 replay,
                 version,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -117,6 +124,19 @@ public record Result(
     /// Whether the system has partitions; if it has not, nothing is measured of them.
     boolean hasPartitions() {
         return measurements.containsKey("recovery.latency");
+    }
+
+    /// The run, if it consists of programs and has no shards.
+    Optional<ProgramRun> programs() {
+        return trace.has(ProgramStarted.class) && !hasPartitions()
+                ? Optional.of(new ProgramRun(trace, outcome.clock(), partings, roles))
+                : Optional.empty();
+    }
+
+    /// The evidence for the failed checks of a run of programs, the earliest first; empty for a
+    /// model.
+    public List<Evidence> evidence() {
+        return programs().map(run -> run.evidence(verdict)).orElse(List.of());
     }
 
     /// The trace as the controller in charge sees the run.

@@ -136,7 +136,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
     void write(Html html) {
         html.write(
                 "<div class=\"card finding\"><h3><code>%s</code> %s</h3>\n<pre"
-                        + " style=\"overflow-x:auto\">%s</pre></div>\n",
+                        + " class=\"scroll\">%s</pre></div>\n",
                 kind(), where(), String.join("\n", lines));
     }
 

@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.observation.Observed;
+import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.course.Aside;
 import io.faultline.scenario.format.Inline;
 import io.faultline.scenario.format.Pattern;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /// Something that must be observed: at a time, between two times or at any time; at least once, or
@@ -28,6 +30,7 @@ public record ExpectedObservation(
         @Inline("observation") Pattern<Observed> pattern) {
 
     private static final int SHOWN = 3;
+    private static final int QUOTED = 200;
 
     public ExpectedObservation {
         if (at.isPresent() && between.isPresent()) {
@@ -48,6 +51,15 @@ public record ExpectedObservation(
         var matching = trace.stream().filter(entry -> matches(entry, phases)).toList();
         boolean held = count.map(n -> n == matching.size()).orElse(!matching.isEmpty());
         var name = name(phases);
+        int allowed = count.orElse(Integer.MAX_VALUE);
+        if (matching.size() > allowed && matching.get(allowed).what() instanceof Printed) {
+            return new Finding(
+                    false,
+                    name,
+                    name + ", " + quoted(matching, allowed),
+                    Optional.of(SimTime.ZERO),
+                    OptionalInt.of(matching.get(allowed).index()));
+        }
         var text =
                 held
                         ? name + ", as expected"
@@ -80,6 +92,20 @@ public record ExpectedObservation(
         return count.map(n -> n == 0 ? "no " : n + " × ").orElse("")
                 + pattern
                 + by.map(name -> " by " + name).orElse("");
+    }
+
+    /// Quotes the first line beyond the allowed number.
+    private static String quoted(List<Trace.Entry> matching, int allowed) {
+        var entry = matching.get(allowed);
+        var line = entry.what().toString();
+        return "%s printed \"%s\" at %s%s"
+                .formatted(
+                        entry.actor(),
+                        line.codePointCount(0, line.length()) > QUOTED
+                                ? line.substring(0, line.offsetByCodePoints(0, QUOTED)) + "…"
+                                : line,
+                        entry.time(),
+                        matching.size() == 1 ? "" : " (" + matching.size() + " matches in total)");
     }
 
     private String seen(Trace trace, List<Trace.Entry> matching, Phases phases) {

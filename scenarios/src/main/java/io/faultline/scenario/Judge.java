@@ -238,7 +238,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                             finding.expected(),
                             Concern.SAFETY,
                             finding.held() ? Answer.HELD : Answer.VIOLATED,
-                            finding.text()));
+                            finding.text(),
+                            finding.witness()));
         }
         if (expect.never().contains(ANYTHING)) {
             judgements.addAll(anything(mandates, outcome, findings));

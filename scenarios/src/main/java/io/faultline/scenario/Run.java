@@ -199,7 +199,8 @@ public record Run(Result result, SimulationOutput remains) {
                         remains.partings(),
                         options.replay(),
                         options.version(),
-                        impact);
+                        impact,
+                        scenario.roles());
         return new Run(result, remains);
     }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /// The roles of programs that a scenario describes, by name.
@@ -45,6 +46,15 @@ public record Roles(
         var cast = new Cast();
         Kronos.onObservation(cast::see);
         context.shared(Casting.class, () -> cast);
+    }
+
+    /// Calls a reader after each entry of a finished trace that may change a program's roles.
+    public void replay(Trace trace, BiConsumer<Trace.Entry, Casting> reader) {
+        var cast = new Cast();
+        for (var entry : trace.only(ProgramObserved.class, NodeCrashed.class)) {
+            cast.see(entry);
+            reader.accept(entry, cast);
+        }
     }
 
     /// Who plays which role, as far as that was observed.

@@ -9,6 +9,7 @@ import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.explain.ExplainPage;
 import io.faultline.scenario.explain.ExplainReport;
 import io.faultline.scenario.explain.Explanation;
+import io.faultline.scenario.explain.ProgramExplanation;
 import io.faultline.scenario.explain.Subject;
 import io.faultline.scenario.explain.Trials;
 import io.faultline.scenario.explain.Trials.Original;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,6 +37,10 @@ import java.util.function.BooleanSupplier;
             "Explains a failed run: the events that led to the failure, their causes and effects,"
                 + " and the point of no return. SCENARIO may also be the results directory of a run"
                 + " or search, or a result.json.",
+            "For programs, it shows the witness, the log lines that mention its value, and the"
+                + " faults and warnings before it, from the stored result if there is one. It reruns"
+                + " them with changes only if --counterfactual, --no-return or an option of these"
+                + " analyses is given.",
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
                     + " if it diverges from the recorded run."
         },
@@ -43,6 +49,10 @@ final class ExplainCommand implements Callable<Integer> {
 
     private static final int FEWEST_LINES = 5;
 
+    /// The options that request analyses with further runs.
+    private static final List<String> ANALYSES =
+            List.of("--counterfactual", "--no-return", "--window", "--pairs", "--rolls", "--budget");
+
     @Mixin private RunSource source;
     @Mixin private Jobs jobs;
     @Mixin private ProgressOptions progress;
@@ -50,8 +60,8 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--counterfactual",
             description =
-                    "Analyses only causes and effects. With neither or both of --counterfactual and"
-                            + " --no-return, both analyses run.")
+                    "Analyses only causes and effects. For a model, both analyses run unless exactly"
+                            + " one of --counterfactual and --no-return is given.")
     private boolean counterfactual;
 
     @Option(names = "--no-return", description = "Finds only the point of no return.")
@@ -97,7 +107,7 @@ final class ExplainCommand implements Callable<Integer> {
             names = "--lines",
             paramLabel = "N",
             defaultValue = "25",
-            description = "The maximum number of lines in the causal chain. Default: 25.")
+            description = "The maximum number of lines in the causal chain, or in each list for programs. Default: 25.")
     private int lines;
 
     @Option(
@@ -116,6 +126,12 @@ final class ExplainCommand implements Callable<Integer> {
         check();
         var meant = source.read();
         var err = spec.commandLine().getErr();
+        boolean analyses =
+                ANALYSES.stream().anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
+        var stored = analyses ? Optional.<ProgramExplanation>empty() : stored(meant);
+        if (stored.isPresent()) {
+            return explain(meant, stored.get());
+        }
         var original = Original.of(meant.scenario(), Alteration.NONE);
         var result = original.run().result();
         if (meant.isLost(result, err)) {
@@ -131,8 +147,36 @@ final class ExplainCommand implements Callable<Integer> {
                     "faultline: nothing to explain: no violation in %s".formatted(meant.command()));
             return Exit.NOTHING;
         }
+        var evidence = analyses ? Optional.<ProgramExplanation>empty() : ProgramExplanation.of(result);
+        if (evidence.isPresent()) {
+            return explain(meant, evidence.get());
+        }
         Results.prepare(results(meant));
         return explain(meant, original, subject.get());
+    }
+
+    /// The evidence in the results, if they record this run of this build.
+    private static Optional<ProgramExplanation> stored(RunSource.Meant meant) throws IOException {
+        if (meant.fingerprint().isEmpty() || meant.isRebuilt()) {
+            return Optional.empty();
+        }
+        return ProgramExplanation.storedIn(
+                meant.before().orElseThrow().scenario().resolveSibling("result.json"));
+    }
+
+    private int explain(RunSource.Meant meant, ProgramExplanation explanation) throws IOException {
+        var results = results(meant);
+        var text = explanation.text(meant.command(), lines);
+        var data = explanation.json(meant.command());
+        Results.prepare(results);
+        WholeFile.write(results.resolve("explain.txt"), text);
+        WholeFile.write(results.resolve("explain.json"), data);
+        var page = WholeFile.write(results.resolve("explain.html"), explanation.html(meant.command()));
+        Files.deleteIfExists(results.resolve("cascade.dot")); // of an earlier explanation
+        Results.list(results, spec.commandLine().getErr());
+        print(json ? data : Launcher.reproducing(Path.of(""), text), page);
+        progress.hint("To find which faults are necessary, add --counterfactual; it reruns the programs.");
+        return Exit.OK;
     }
 
     private void check() {
@@ -177,7 +221,7 @@ final class ExplainCommand implements Callable<Integer> {
             var page = write(report, results(meant));
             Results.list(results(meant), spec.commandLine().getErr());
             ticker.silence();
-            print(report, page);
+            print(json ? report.json() : Launcher.reproducing(Path.of(""), report.text()), page);
             return ticker.isInterrupted() ? Exit.INTERRUPTED : Exit.OK;
         }
     }
@@ -231,9 +275,9 @@ final class ExplainCommand implements Callable<Integer> {
         return page;
     }
 
-    private void print(ExplainReport report, Path page) throws IOException {
+    private void print(String text, Path page) {
         var out = spec.commandLine().getOut();
-        out.print(json ? report.json() : Launcher.reproducing(Path.of(""), report.text()));
+        out.print(text);
         out.flush();
         progress.hint("results: " + page);
     }

@@ -46,7 +46,8 @@ final class RunSource {
     /// @param scenario what is run, with its seed
     /// @param before how it went before, if that is known and it is to go in the same way
     /// @param replay the command that repeats it, but for its seed
-    record Meant(Scenario scenario, Optional<Recorded> before, String replay) {
+    /// @param isRebuilt whether a jar, class, source or file has changed since then
+    record Meant(Scenario scenario, Optional<Recorded> before, String replay, boolean isRebuilt) {
         String command() {
             return replay + " --seed " + scenario.seed();
         }
@@ -93,7 +94,8 @@ final class RunSource {
                     return new Meant(
                             seed == null ? scenario : scenario.withSeed(seed),
                             Optional.empty(),
-                            "./faultline run " + source.arguments());
+                            "./faultline run " + source.arguments(),
+                            false);
                 });
     }
 
@@ -106,13 +108,14 @@ final class RunSource {
                             .formatted(run.madeBy(), Version.text()));
         }
         var scenario = source.read(run.source(), Map.of()).withSeed(run.seed());
-        changes(run, scenario)
-                .ifPresent(it ->
+        var changes = changes(run, scenario);
+        changes.ifPresent(it ->
                         err.println("faultline: these results come from a different build: " + it));
         return new Meant(
                 scenario,
                 Optional.of(run).filter(_ -> !source.isChanged()),
-                "./faultline run " + source.arguments(run.scenario().toString(), Map.of()));
+                "./faultline run " + source.arguments(run.scenario().toString(), Map.of()),
+                changes.isPresent());
     }
 
     private static Optional<String> changes(Recorded run, Scenario scenario) {

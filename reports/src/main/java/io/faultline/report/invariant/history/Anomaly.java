@@ -2,12 +2,25 @@ package io.faultline.report.invariant.history;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A response that a correct service cannot give.
 ///
 /// @param entry the index of the response in the trace
 /// @param sentence names the operations involved
-public record Anomaly(int entry, String sentence) {
+/// @param calls the trace indices of the invocations of these operations
+/// @param values the values or items that they disagree about
+public record Anomaly(int entry, String sentence, List<Integer> calls, List<String> values) {
+
+    /// A response that contradicts other calls.
+    static Anomaly of(Call call, List<Call> others, String sentence) {
+        var calls = Stream.concat(Stream.of(call), others.stream()).toList();
+        return new Anomaly(
+                call.end(),
+                sentence,
+                calls.stream().map(Call::begin).distinct().toList(),
+                calls.stream().flatMap(it -> it.value().stream()).distinct().toList());
+    }
 
     /// A call that no order of the other calls explains.
     static Anomaly unordered(Call call, List<Call> others) {
@@ -20,8 +33,9 @@ public record Anomaly(int entry, String sentence) {
             return unwritten(call);
         }
         var head = String.join(", ", names.subList(0, names.size() - 1));
-        return new Anomaly(
-                call.end(),
+        return of(
+                call,
+                others,
                 "%s cannot be linearized with %s"
                         .formatted(
                                 call.describe(),
@@ -32,6 +46,6 @@ public record Anomaly(int entry, String sentence) {
 
     /// A call that saw something before any call wrote it.
     static Anomaly unwritten(Call call) {
-        return new Anomaly(call.end(), call.describe() + " saw a value that no call had written");
+        return of(call, List.of(), call.describe() + " saw a value that no call had written");
     }
 }

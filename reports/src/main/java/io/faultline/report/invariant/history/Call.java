@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.history.Operation;
 
 import java.util.List;
+import java.util.Optional;
 
 /// One operation of a client, from its invocation to its response.
 ///
@@ -61,6 +62,17 @@ record Call(
             return values.getFirst();
         }
         return is(Operation.TAKE) ? result : "";
+    }
+
+    /// The single value or item that it writes or sees; empty for a lock or a snapshot.
+    Optional<String> value() {
+        var value =
+                switch (operation) {
+                    case WRITE, SWAP, ADD, REMOVE, CONTAINS -> values.getLast();
+                    case READ, TAKE -> result;
+                    case LIST, ACQUIRE, RELEASE -> "";
+                };
+        return Optional.of(value).filter(it -> !it.isEmpty());
     }
 
     /// The items of a snapshot, with duplicates.

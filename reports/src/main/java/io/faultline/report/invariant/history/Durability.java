@@ -29,8 +29,9 @@ public final class Durability {
             for (var duplicate : inventory.duplicates()) {
                 var read = duplicate.read();
                 anomalies.add(
-                        new Anomaly(
-                                read.end(),
+                        Anomaly.of(
+                                read,
+                                List.of(duplicate.write()),
                                 place(read) + " has a duplicate: " + duplicate.describe()));
             }
             int count = inventory.reads().size();
@@ -66,6 +67,14 @@ public final class Durability {
                 .findFirst();
     }
 
+    /// The trace indices of the invocations of all acknowledged writes that a response lacks.
+    public static List<Integer> lost(Trace trace, int response) {
+        return collections(CallLog.of(trace)).stream()
+                .flatMap(history -> new Inventory(history).lost(response).stream())
+                .map(Call::begin)
+                .toList();
+    }
+
     private static List<History> collections(CallLog log) {
         return log.histories().stream().filter(History::isCollection).toList();
     }
@@ -73,8 +82,9 @@ public final class Durability {
     private static Anomaly anomaly(Loss loss, Trace trace) {
         var first = trace.get(loss.first().end()).time();
         var last = trace.get(loss.last().end()).time();
-        return new Anomaly(
-                loss.read().end(),
+        return Anomaly.of(
+                loss.read(),
+                List.of(loss.first(), loss.last()),
                 "%s is missing %s, acknowledged %s%s"
                         .formatted(
                                 place(loss.read()),

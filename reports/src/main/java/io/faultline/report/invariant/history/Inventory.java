@@ -117,18 +117,27 @@ final class Inventory {
 
     /// In order of response.
     List<Loss> losses() {
-        var losses = new ArrayList<Loss>();
-        for (var read : reads()) {
-            if (read.isSnapshot()) {
-                loss(read, expected, copies(read)).ifPresent(losses::add);
-            } else if (read.is(Operation.CONTAINS) && read.result().equals(Call.FALSE)) {
-                loss(read, List.of(read.item()), Map.of()).ifPresent(losses::add);
-            }
-        }
-        return losses;
+        return reads().stream().flatMap(read -> loss(read).stream()).toList();
     }
 
-    private Optional<Loss> loss(Call read, Collection<String> names, Map<String, Integer> found) {
+    /// The writes of the loss that the response at a trace index shows, if it shows one.
+    List<Call> lost(int response) {
+        return reads().stream()
+                .filter(read -> read.end() == response && loss(read).isPresent())
+                .flatMap(read -> missing(read).stream())
+                .toList();
+    }
+
+    private List<Call> missing(Call read) {
+        if (read.isSnapshot()) {
+            return missing(read, expected, copies(read));
+        }
+        return read.is(Operation.CONTAINS) && read.result().equals(Call.FALSE)
+                ? missing(read, List.of(read.item()), Map.of())
+                : List.of();
+    }
+
+    private List<Call> missing(Call read, Collection<String> names, Map<String, Integer> found) {
         var missing = new ArrayList<Call>();
         for (var name : names) {
             var item = items.get(name);
@@ -144,6 +153,11 @@ final class Inventory {
                 lastingAdd(item, read).ifPresent(missing::add);
             }
         }
+        return missing;
+    }
+
+    private Optional<Loss> loss(Call read) {
+        var missing = missing(read);
         int excused = before(openTakes, read.end());
         if (missing.size() <= excused) {
             return Optional.empty();

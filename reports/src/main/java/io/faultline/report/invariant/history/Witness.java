@@ -37,7 +37,9 @@ final class Witness {
             return new Anomaly(
                     stuck.end(),
                     "%s saw '%s', which no call had added"
-                            .formatted(stuck.describe(), unwritten.get()));
+                            .formatted(stuck.describe(), unwritten.get()),
+                    List.of(stuck.begin()),
+                    List.of(unwritten.get()));
         }
         var listed = Set.copyOf(stuck.items());
         var removed = items(call -> call.mutates() && !call.is(Operation.ADD));

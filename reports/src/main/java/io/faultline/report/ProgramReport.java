@@ -1,0 +1,80 @@
+package io.faultline.report;
+
+import io.faultline.report.chart.Timeline;
+import io.faultline.report.html.Html;
+import io.faultline.report.program.ProgramHtml;
+import io.faultline.report.program.ProgramRun;
+import io.faultline.report.text.Quantity;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/// The [HtmlReport] of a run of programs, which stays under 5 MB.
+final class ProgramReport {
+
+    /// Leaves room for styles and scripts.
+    private static final int CONTENT_BYTES = 4_700_000;
+
+    private static final int STACK_BYTES = 300_000;
+
+    /// A longer trace has no room for the data that `compare` reads.
+    private static final int COMPARABLE_ENTRIES = 200_000;
+
+    private ProgramReport() {}
+
+    static String page(String title, Result result, ProgramRun run) {
+        var above = Html.part();
+        HtmlReport.banner(result, above);
+        var below = Html.part();
+        HtmlReport.expectations(result, below);
+        HtmlReport.findings(result, below);
+        threadFailures(result, below);
+        Measured.writeForPrograms(result, below);
+        HtmlReport.next(result, below);
+        HtmlReport.facts(result, below);
+        var middle = Html.part();
+        ProgramHtml.write(run, result.verdict(), CONTENT_BYTES - bytes(above) - bytes(below), middle);
+        var content = above.toString() + middle + below;
+        // The marks of the timeline grow by their fill attributes.
+        long room = CONTENT_BYTES - bytes(content) * 5L / 4;
+        return Html.page(
+                title,
+                Html.resource("report.css") + Html.resource("program.css"),
+                List.of(Html.resource("program.js"), Html.resource("report.js")),
+                Optional.of(result)
+                        .filter(_ -> result.trace().size() <= COMPARABLE_ENTRIES)
+                        .map(Timeline::data)
+                        .filter(data -> bytes(data) <= room),
+                html -> html.raw(content));
+    }
+
+    private static void threadFailures(Result result, Html html) {
+        var failures = ThreadFailure.in(result.trace());
+        if (failures.isEmpty()) {
+            return;
+        }
+        HtmlReport.section("threads", "Stack traces", html);
+        int left = STACK_BYTES;
+        int omitted = 0;
+        for (var failure : failures) {
+            var card = Html.part();
+            failure.write(card);
+            if (bytes(card) <= left) {
+                left -= bytes(card);
+                html.raw(card.toString());
+            } else {
+                omitted++;
+            }
+        }
+        if (omitted > 0) {
+            html.write(
+                    "<p class=\"note\">Omitted: %s; see <code>result.json</code>.</p>\n",
+                    Quantity.count(omitted, "stack trace"));
+        }
+    }
+
+    private static int bytes(Object text) {
+        return text.toString().getBytes(StandardCharsets.UTF_8).length;
+    }
+}

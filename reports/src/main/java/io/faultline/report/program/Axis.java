@@ -1,0 +1,43 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.html.Html;
+
+import java.math.BigDecimal;
+import java.util.List;
+
+/// The time axis of the timeline. `program.js` redraws it after a zoom.
+final class Axis {
+
+    private static final int TICKS = 6;
+
+    private Axis() {}
+
+    /// The smallest of 1, 2, 5, 10, 20, … milliseconds that divides a span into at most `parts`.
+    static long step(long nanos, int parts) {
+        for (long decade = 1_000_000; true; decade *= 10) {
+            for (int factor : List.of(1, 2, 5)) {
+                if (nanos / parts <= decade * factor) {
+                    return decade * factor;
+                }
+            }
+        }
+    }
+
+    static void write(SimTime end, Html html) {
+        html.raw("<div class=\"lane axis\"><span></span><svg width=\"100%\" height=\"18\">");
+        long step = step(end.nanos(), TICKS);
+        for (long time = 0; time < end.nanos(); time += step) {
+            var x = Lane.percent(Lane.fraction(new SimTime(time), end));
+            html.write(
+                    "<line class=\"s-muted\" x1=\"%s\" x2=\"%s\" y1=\"4\" y2=\"18\"/>"
+                            + "<text class=\"f-muted\" x=\"%s\" dx=\"3\" y=\"13\">%ss</text>",
+                    x, x, x, seconds(time));
+        }
+        html.raw("</svg></div>\n");
+    }
+
+    static String seconds(long nanos) {
+        return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,173 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.program.Lane.Mark;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/// The lanes of client operations: one for each client, then throughput and latency.
+final class ClientLanes {
+
+    private static final int ROWS = 8;
+    private static final int BAR = 10;
+    private static final int CHART = 76;
+    private static final int TOP = 14;
+    private static final int INTERVALS = 120;
+    private static final double SECOND = 1e9;
+
+    private final ProgramRun run;
+
+    private ClientLanes(ProgramRun run) {
+        this.run = run;
+    }
+
+    static List<Lane> of(ProgramRun run) {
+        if (run.calls().isEmpty()) {
+            return List.of();
+        }
+        var clients = new ClientLanes(run);
+        var lanes = new ArrayList<Lane>();
+        run.calls().stream()
+                .collect(Collectors.groupingBy(ClientCall::client, TreeMap::new, Collectors.toList()))
+                .forEach((client, calls) -> lanes.add(clients.operations(client, calls)));
+        lanes.add(clients.throughput());
+        lanes.add(clients.latency());
+        return lanes;
+    }
+
+    static String ink(Status status) {
+        return switch (status) {
+            case OK -> "f-good";
+            case REFUSED -> "f-failed";
+            case NO_RESPONSE -> "f-suspected";
+        };
+    }
+
+    static String label(Status status) {
+        return switch (status) {
+            case OK -> "ok";
+            case REFUSED -> "refused";
+            case NO_RESPONSE -> "no response";
+        };
+    }
+
+    private Lane operations(String client, List<ClientCall> calls) {
+        var rows = new Rows(ROWS);
+        var marks = new ArrayList<Mark>();
+        for (var call : calls) {
+            var from = run.time(call.begin());
+            var to = run.end(call);
+            int y = 4 + rows.place(from, to) * (BAR + 4);
+            // A failed call is taller, so that it stands out without colour.
+            int extra = call.status() == Status.OK ? 0 : 3;
+            marks.add(
+                    new Mark(
+                            from,
+                            to,
+                            y - extra,
+                            BAR + 2 * extra,
+                            ink(call.status()),
+                            "",
+                            () -> Text.line(call.toString()) + "; " + outcome(call)));
+        }
+        var lane = new Lane(client + " calls", 4 + rows.count() * (BAR + 4));
+        marks.forEach(lane::add);
+        return lane;
+    }
+
+    private String outcome(ClientCall call) {
+        var from = run.time(call.begin());
+        return "at %s, %s, %s"
+                .formatted(Text.time(from), label(call.status()), Text.between(from, run.end(call)));
+    }
+
+    /// Successful operations per second, counted at their response.
+    private Lane throughput() {
+        long interval = Axis.step(run.end().nanos(), INTERVALS);
+        var counts = new int[(int) (run.end().nanos() / interval) + 1];
+        run.calls().stream()
+                .filter(call -> call.status() == Status.OK)
+                .forEach(call -> counts[(int) (run.end(call).nanos() / interval)]++);
+        int peak = Math.max(1, Arrays.stream(counts).max().orElseThrow());
+        var lane = new Lane("throughput", CHART);
+        lane.gridLine(TOP, rate(peak, interval));
+        for (int i = 0; i < counts.length; i++) {
+            int count = counts[i];
+            var from = new SimTime(i * interval);
+            var to = new SimTime(Math.min(run.end().nanos(), (i + 1) * interval));
+            int height = (int) Math.ceil((double) count / peak * (CHART - TOP));
+            if (count > 0) {
+                lane.add(
+                        new Mark(
+                                from,
+                                to,
+                                CHART - height,
+                                height,
+                                "f-waiting",
+                                "",
+                                () ->
+                                        "%s from %s to %s"
+                                                .formatted(
+                                                        rate(count, interval),
+                                                        Text.time(from),
+                                                        Text.time(to))));
+            }
+        }
+        return lane;
+    }
+
+    private static String rate(int count, long interval) {
+        double rate = Math.round(count * SECOND / interval * 100) / 100.0;
+        return (rate >= 10 || rate == Math.rint(rate)
+                        ? Quantity.count(Math.round(rate))
+                        : Double.toString(rate))
+                + " ok/s";
+    }
+
+    /// One dot for each finished operation, at its invocation, on a logarithmic scale.
+    private Lane latency() {
+        var finished = run.calls().stream().filter(call -> call.end().isPresent()).toList();
+        var range = finished.stream().mapToLong(this::nanos).summaryStatistics();
+        var lane = new Lane("latency", CHART + TOP);
+        if (finished.isEmpty()) {
+            return lane;
+        }
+        long low = (long) Math.floor(Math.log10(range.getMin()));
+        long high = Math.max(low + 1, (long) Math.ceil(Math.log10(range.getMax())));
+        long stride = (high - low + 3) / 4;
+        LongStream.iterate(high, decade -> decade >= low, decade -> decade - stride)
+                .forEach(decade ->
+                        lane.gridLine(
+                                y(decade, low, high),
+                                Quantity.time(Math.round(Math.pow(10, decade)))));
+        for (var call : finished) {
+            var from = run.time(call.begin());
+            lane.add(
+                    new Mark(
+                            from,
+                            from,
+                            y(Math.log10(nanos(call)), low, high),
+                            0,
+                            ink(call.status()),
+                            "",
+                            () -> call.operation() + " " + outcome(call)));
+        }
+        return lane;
+    }
+
+    private static int y(double exponent, long low, long high) {
+        return TOP + (int) Math.round((high - exponent) / (high - low) * (CHART - 4));
+    }
+
+    private long nanos(ClientCall call) {
+        return Math.max(1, run.end(call).nanos() - run.time(call.begin()).nanos());
+    }
+}

@@ -1,0 +1,140 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.Observed.MessageDropped;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.model.observation.SocketObserved.MessagesArrived;
+import io.faultline.report.program.Lane.Mark;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// One lane for each pair of hosts that exchanged packets: traffic, cuts, lost packets, and
+/// connections that were refused, were reset or timed out.
+final class ConnectionLanes {
+
+    private static final int HEIGHT = 22;
+    private static final long SECOND = 1_000_000_000;
+
+    private final SortedMap<String, Lane> lanes = new TreeMap<>();
+    private final SortedMap<String, Traffic> traffic = new TreeMap<>();
+    private final Set<String> failing = new HashSet<>(); // looked up, never iterated
+
+    /// Consecutive seconds in which packets arrived.
+    private record Traffic(SimTime from, SimTime to) {}
+
+    private ConnectionLanes() {}
+
+    /// Pairs with failed connections come first.
+    static List<Lane> of(ProgramRun run) {
+        var pairs = new ConnectionLanes();
+        for (var entry : run.trace().only(MessagesArrived.class)) {
+            pairs.arrived(entry.time(), (MessagesArrived) entry.what());
+        }
+        pairs.traffic.forEach(pairs::draw);
+        Cut.in(run).forEach(pairs::cut);
+        run.trace().only(MessageDropped.class, ConnectionFailed.class).forEach(pairs::failed);
+        return pairs.lanes.entrySet().stream()
+                .sorted(Comparator.comparing(it -> !pairs.failing.contains(it.getKey())))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static String pair(NodeId one, NodeId other) {
+        return pair(one.name(), other.name());
+    }
+
+    private static String pair(String one, String other) {
+        return one.compareTo(other) < 0 ? one + " ↔ " + other : other + " ↔ " + one;
+    }
+
+    private Lane lane(String pair) {
+        return lanes.computeIfAbsent(pair, _ -> new Lane(pair, HEIGHT));
+    }
+
+    private void arrived(SimTime time, MessagesArrived packets) {
+        var pair = pair(packets.from(), packets.to());
+        var from = new SimTime(Math.max(0, time.nanos() - SECOND));
+        var before = traffic.get(pair);
+        if (before != null && before.to().isBefore(from)) {
+            draw(pair, before);
+        } else if (before != null) {
+            from = before.from();
+        }
+        traffic.put(pair, new Traffic(from, time));
+    }
+
+    private void draw(String pair, Traffic period) {
+        lane(pair)
+                .add(
+                        new Mark(
+                                period.from(),
+                                period.to(),
+                                6,
+                                10,
+                                "f-healthy",
+                                "",
+                                () ->
+                                        "packets arrived in each second from %s to %s"
+                                                .formatted(
+                                                        Text.time(period.from()),
+                                                        Text.time(period.to()))));
+    }
+
+    private void cut(Cut cut) {
+        for (var peer : cut.peers()) {
+            var lane = lanes.get(pair(cut.host(), peer));
+            if (lane != null) {
+                var title = cut.host() + " cannot reach " + peer;
+                lane.add(new Mark(cut.from(), cut.to(), 4, 14, "f-fault", "", () -> title));
+            }
+        }
+    }
+
+    private void failed(Trace.Entry entry) {
+        var time = entry.time();
+        if (entry.what() instanceof ConnectionFailed it) {
+            var pair = pair(it.node(), it.peer());
+            failing.add(pair);
+            lane(pair)
+                    .add(
+                            new Mark(
+                                    time,
+                                    time,
+                                    1,
+                                    HEIGHT - 2,
+                                    "f-bad",
+                                    "",
+                                    () ->
+                                            "%s %s: %s"
+                                                    .formatted(
+                                                            Text.time(time),
+                                                            it.node(),
+                                                            MergedLog.describe(it))));
+        } else if (entry.what() instanceof MessageDropped it) {
+            lane(pair(it.from(), it.to()))
+                    .add(
+                            new Mark(
+                                    time,
+                                    time,
+                                    HEIGHT / 2,
+                                    0,
+                                    "f-muted",
+                                    "",
+                                    () ->
+                                            "%s packet from %s lost: %s"
+                                                    .formatted(
+                                                            Text.time(time),
+                                                            it.from(),
+                                                            Kind.name(it.cause()))));
+        }
+    }
+}

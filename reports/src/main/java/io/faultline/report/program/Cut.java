@@ -1,0 +1,44 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Parting;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A period in which the packets of a host do not reach some peers.
+record Cut(String host, List<String> peers, SimTime from, SimTime to) {
+
+    static List<Cut> in(ProgramRun run) {
+        var cuts = new ArrayList<Cut>();
+        var partings = run.cuts();
+        for (int i = 0; i < partings.size(); i++) {
+            var parting = partings.get(i);
+            var to = i + 1 < partings.size() ? partings.get(i + 1).since() : run.end();
+            for (int side = 0; side < parting.sides().size(); side++) {
+                var peers = unreachable(parting, side, run);
+                if (!peers.isEmpty()) {
+                    hosts(parting, side, run)
+                            .forEach(host -> cuts.add(new Cut(host, peers, parting.since(), to)));
+                }
+            }
+        }
+        return cuts;
+    }
+
+    private static List<String> unreachable(Parting parting, int side, ProgramRun run) {
+        return parting.closed().stream()
+                .filter(way -> way.from() == side)
+                .flatMap(way -> hosts(parting, way.to(), run).stream())
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> hosts(Parting parting, int side, ProgramRun run) {
+        return parting.sides().get(side).stream()
+                .map(NodeId::name)
+                .filter(run.hosts()::contains)
+                .toList();
+    }
+}

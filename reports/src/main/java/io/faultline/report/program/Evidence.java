@@ -1,0 +1,75 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.invariant.history.ClientCall.Status;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The witness of a failed check and the events around it. `result.json` stores it, so `explain`
+/// needs no rerun. All text is printable, and all lists are bounded.
+///
+/// @param check the name of the check
+/// @param finding its result, in a sentence
+/// @param time when it failed; the end of the run if no single event shows the failure
+/// @param focus the likely time of the cause; long lists keep the items closest to it
+/// @param witness the log line or event that failed the check, unless operations show the failure
+/// @param operations the client operations that contradict each other, or that wrote a value
+/// @param values the lost, duplicated or stale values
+/// @param mentions the log lines of all hosts that contain one of the values
+/// @param losses the missing writes, grouped by the first crash after their acknowledgement
+/// @param faults the faults that began before the failure
+/// @param warnings exceptions and warnings between the first fault and the failure
+/// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
+public record Evidence(
+        String check,
+        String finding,
+        SimTime time,
+        SimTime focus,
+        Optional<Line> witness,
+        List<Operation> operations,
+        List<String> values,
+        Lines mentions,
+        Lines losses,
+        Lines faults,
+        Lines warnings,
+        Lines threads) {
+
+    /// @param entry its index in the trace
+    /// @param host empty for a fault
+    /// @param text has several lines if it includes a stack trace
+    public record Line(int entry, SimTime time, String host, String text) {}
+
+    /// @param omitted how many more there are
+    public record Lines(List<Line> lines, int omitted) {}
+
+    /// @param to the end of the run if the operation was still pending
+    /// @param witness whether its response failed the check
+    public record Operation(
+            String client,
+            String text,
+            SimTime from,
+            SimTime to,
+            Status status,
+            boolean witness) {}
+
+    /// A titled list of lines.
+    record Section(String title, Lines content) {}
+
+    /// The lists that are not empty, in reading order.
+    List<Section> sections() {
+        return List.of(
+                        new Section("Missing writes, by the next crash", losses),
+                        new Section("Lines that mention " + String.join(" or ", values), mentions),
+                        new Section("Threads", threads),
+                        new Section("Faults before the failure", faults),
+                        new Section(
+                                faults.lines().isEmpty()
+                                        ? "Exceptions and warnings before the failure"
+                                        : "Exceptions and warnings since the first fault",
+                                warnings))
+                .stream()
+                .filter(section -> !section.content().lines().isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,219 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.invariant.Invariants;
+import io.faultline.report.invariant.history.Anomaly;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.Durability;
+import io.faultline.report.invariant.history.Linearizability;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.program.Evidence.Operation;
+import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Verdict;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Collects the [Evidence] for one failed check.
+final class EvidenceSearch {
+
+    private static final int CHECKS = 5;
+    private static final int OPERATIONS = 8;
+    private static final int MENTIONS = 50;
+    private static final int FAULTS = 25;
+    private static final String BREAKS = "breaks ";
+
+    /// A word that begins with a letter and contains a digit, such as `order-15`.
+    private static final Pattern IDENTIFIER =
+            Pattern.compile("(?<![\\w-])(?=[\\w-]*\\d)[A-Za-z][\\w-]{4,}");
+
+    private final ProgramRun run;
+    private final Judgement check;
+    private final Optional<Anomaly> anomaly;
+    private final Optional<Trace.Entry> witness;
+    private final SimTime time;
+    private Optional<Line> quoted = Optional.empty();
+
+    private EvidenceSearch(ProgramRun run, Judgement check) {
+        this.run = run;
+        this.check = check;
+        anomaly = anomaly(check, run.trace());
+        witness =
+                anomaly.map(Anomaly::entry)
+                        .or(() -> check.witness().stream().boxed().findFirst())
+                        .map(run.trace()::get);
+        time = witness.map(Trace.Entry::time).orElse(run.end());
+    }
+
+    static List<Evidence> in(ProgramRun run, Verdict verdict) {
+        return verdict.judgements().stream()
+                .filter(EvidenceSearch::hasEvidence)
+                .sorted(
+                        Comparator.comparing((Judgement it) -> it.answer() != Answer.VIOLATED)
+                                .thenComparingInt(it -> it.witness().orElse(Integer.MAX_VALUE)))
+                .limit(CHECKS)
+                .map(check -> new EvidenceSearch(run, check).collect())
+                .toList();
+    }
+
+    private static boolean hasEvidence(Judgement check) {
+        return switch (check.answer()) {
+            case VIOLATED -> true;
+            case INCONCLUSIVE -> check.witness().isPresent();
+            case HELD -> check.name().startsWith(BREAKS);
+        };
+    }
+
+    private static Optional<Anomaly> anomaly(Judgement check, Trace trace) {
+        var name = check.name().replace(BREAKS, "");
+        if (name.equals(Invariants.NO_ACKNOWLEDGED_WRITE_LOST.key())) {
+            return Durability.check(trace).anomalies().stream().findFirst();
+        }
+        return name.equals(Invariants.LINEARIZABLE.key())
+                ? Linearizability.check(trace).anomalies().stream().findFirst()
+                : Optional.empty();
+    }
+
+    private Evidence collect() {
+        var calls = anomaly.map(this::callsOf).orElseGet(this::writesInLine);
+        var mentions = mentions(calls);
+        var losses = anomaly.map(it -> LostWrites.of(it, run)).orElse(new Lines(List.of(), 0));
+        var focus = focus(calls);
+        var mentioned = new Nearest<Line>(focus, MENTIONS);
+        var warnings = new Warnings(firstFault(), time, focus);
+        var threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
+        MergedLog.read(
+                run,
+                line -> {
+                    if (anomaly.isEmpty() && isWitness(line.entry())) {
+                        quoted = Optional.of(excerpt(line, 0));
+                    } else {
+                        warnings.read(line);
+                    }
+                    if (line.source() != Source.EVENT) {
+                        mentions.in(line.text())
+                                .ifPresent(at -> mentioned.add(line.time(), excerpt(line, at)));
+                    }
+                    threads.read(line);
+                });
+        return new Evidence(
+                check.name(),
+                Quantity.inMilliseconds(check.remark()),
+                time,
+                focus,
+                quoted,
+                calls.stream().map(this::operation).toList(),
+                mentions.values().stream().map(Text::line).toList(),
+                new Lines(mentioned.inOrder(), mentioned.omitted()),
+                losses,
+                faults(focus),
+                warnings.lines(),
+                threads.lines());
+    }
+
+    private boolean isWitness(int entry) {
+        return witness.filter(it -> it.index() == entry).isPresent();
+    }
+
+    private static Line excerpt(LogLine line, int position) {
+        return new Line(line.entry(), line.time(), line.host(), Text.around(line.text(), position));
+    }
+
+    private List<ClientCall> callsOf(Anomaly found) {
+        return run.calls().stream().filter(call -> found.calls().contains(call.begin())).toList();
+    }
+
+    /// The writes of the values that a forbidden line contains.
+    private List<ClientCall> writesInLine() {
+        return printed()
+                .map(line ->
+                        run.calls().stream()
+                                .filter(call -> call.begin() < witness.orElseThrow().index())
+                                .filter(call -> writesValueIn(line, call))
+                                .limit(OPERATIONS)
+                                .toList())
+                .orElse(List.of());
+    }
+
+    private static boolean writesValueIn(String line, ClientCall call) {
+        return call.written()
+                .filter(value -> new Mentions(List.of(value), call.object()).in(line).isPresent())
+                .isPresent();
+    }
+
+    private Optional<String> printed() {
+        return witness.map(Trace.Entry::what)
+                .filter(Printed.class::isInstance)
+                .map(it -> Text.line(it.toString()));
+    }
+
+    private Mentions mentions(List<ClientCall> calls) {
+        if (!calls.isEmpty()) {
+            var values =
+                    anomaly.map(Anomaly::values)
+                            .orElseGet(() ->
+                                    calls.stream()
+                                            .flatMap(call -> call.written().stream())
+                                            .distinct()
+                                            .toList());
+            return new Mentions(values, calls.getFirst().object());
+        }
+        // Loggers put the message last, after the names of threads and classes.
+        return printed().stream()
+                .flatMap(line -> IDENTIFIER.matcher(line).results())
+                .map(MatchResult::group)
+                .filter(word -> !run.hosts().contains(word))
+                .reduce((_, later) -> later)
+                .map(word -> new Mentions(List.of(word), ""))
+                .orElse(Mentions.NONE);
+    }
+
+    /// The end of the last write that is involved, or else the failure itself.
+    private SimTime focus(List<ClientCall> calls) {
+        return calls.stream()
+                .filter(call -> call.written().isPresent())
+                .map(run::end)
+                .filter(end -> !end.isAfter(time))
+                .max(Comparator.naturalOrder())
+                .orElse(time);
+    }
+
+    private Operation operation(ClientCall call) {
+        return new Operation(
+                call.client(),
+                Text.line(call.toString()),
+                run.time(call.begin()),
+                run.end(call),
+                call.status(),
+                anomaly.isPresent() && call.end().filter(this::isWitness).isPresent());
+    }
+
+    private Stream<InjectedFault> earlierFaults() {
+        return run.faults().stream().filter(fault -> !fault.from().isAfter(time));
+    }
+
+    private SimTime firstFault() {
+        return earlierFaults().map(InjectedFault::from).findFirst().orElse(SimTime.ZERO);
+    }
+
+    private Lines faults(SimTime focus) {
+        var faults = new Nearest<Line>(focus, FAULTS);
+        earlierFaults()
+                .forEach(fault -> {
+                    var until = fault.to().map(to -> ", until " + Text.time(to)).orElse("");
+                    faults.add(
+                            fault.from(), new Line(fault.entry(), fault.from(), "", fault + until));
+                });
+        return new Lines(faults.inOrder(), faults.omitted());
+    }
+}

@@ -1,0 +1,240 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.program.Lane.Mark;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// The lane of the faults, and one lane for each host: its state and role, the faults that hit it,
+/// and its warnings.
+final class HostLanes {
+
+    private static final int BAR = 18;
+    private static final int TICKS = 6;
+    private static final int STRIP = 14;
+    private static final int FAULT_ROWS = 6;
+    private static final int TICKS_PER_RUN = 400;
+
+    /// A stretch of a host's time that has a label.
+    private record Period(SimTime from, String label, String ink) {}
+
+    private final ProgramRun run;
+    private final Map<String, List<Mark>> marks = new LinkedHashMap<>();
+
+    private HostLanes(ProgramRun run) {
+        this.run = run;
+        run.hosts().forEach(host -> marks.put(host, new ArrayList<>()));
+    }
+
+    static List<Lane> of(ProgramRun run, List<Evidence> evidence) {
+        var hosts = new HostLanes(run);
+        hosts.states();
+        run.roles().ifPresent(hosts::roles);
+        hosts.faults();
+        hosts.warnings();
+        evidence.stream().limit(1).forEach(hosts::mentions);
+        var lanes = new ArrayList<Lane>();
+        if (!run.faults().isEmpty()) {
+            lanes.add(hosts.faultLane());
+        }
+        hosts.marks.forEach((host, marks) -> lanes.add(lane(host, marks)));
+        return lanes;
+    }
+
+    private static Lane lane(String name, List<Mark> marks) {
+        var lane = new Lane(name, marks.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR) + 2);
+        marks.forEach(lane::add);
+        return lane;
+    }
+
+    private Lane faultLane() {
+        var rows = new Rows(FAULT_ROWS);
+        var bars = new ArrayList<Mark>();
+        for (var fault : run.faults()) {
+            var to = fault.to().orElse(run.end());
+            int y = 2 + rows.place(fault.from(), to) * (BAR + 2);
+            bars.add(bar(fault.from(), to, y, BAR, "f-fault", fault.summary(), fault.toString()));
+        }
+        return lane("faults", bars);
+    }
+
+    private static Mark bar(
+            SimTime from, SimTime to, int y, int height, String ink, String label, String title) {
+        return new Mark(
+                from,
+                to,
+                y,
+                height,
+                ink,
+                label,
+                () -> title + ", " + Text.time(from) + " to " + Text.time(to));
+    }
+
+    private void add(String host, Mark mark) {
+        marks.computeIfPresent(host, (_, list) -> {
+            list.add(mark);
+            return list;
+        });
+    }
+
+    private void states() {
+        var current = new HashMap<String, Period>(); // looked up, never iterated
+        var beforePause = new HashMap<String, Period>(); // looked up, never iterated
+        for (var entry :
+                run.trace()
+                        .only(
+                                ProgramStarted.class,
+                                ProgramExited.class,
+                                ProgramHung.class,
+                                NodeCrashed.class,
+                                NodeStopped.class,
+                                NodeRestarted.class,
+                                NodePaused.class,
+                                NodeResumed.class)) {
+            var host = LogLine.host(entry);
+            var ended = current.remove(host);
+            draw(host, ended, entry.time(), TICKS, BAR);
+            if (entry.what() instanceof NodeResumed) {
+                var resumed = beforePause.containsKey(host) ? beforePause.remove(host) : ended;
+                if (resumed != null) {
+                    current.put(host, new Period(entry.time(), resumed.label(), resumed.ink()));
+                }
+                continue;
+            }
+            beforePause.remove(host);
+            if (entry.what() instanceof NodePaused) {
+                beforePause.put(host, ended);
+            }
+            if (!(entry.what() instanceof NodeRestarted)) {
+                current.put(host, period(entry));
+            }
+        }
+        run.hosts().forEach(host -> draw(host, current.get(host), run.end(), TICKS, BAR));
+    }
+
+    private Period period(Trace.Entry entry) {
+        var state =
+                switch (entry.what()) {
+                    case ProgramExited _ -> HostState.EXITED;
+                    case ProgramHung _ -> HostState.HUNG;
+                    case NodeCrashed _ -> HostState.after(entry, run);
+                    case NodeStopped _ -> HostState.STOPPED;
+                    case NodePaused _ -> HostState.PAUSED;
+                    default -> HostState.UP;
+                };
+        var code = entry.what() instanceof ProgramExited(int it) ? " with code " + it : "";
+        return new Period(entry.time(), state.description() + code, state.ink());
+    }
+
+    private void draw(String host, Period period, SimTime to, int y, int height) {
+        if (period != null && !period.label().isEmpty()) {
+            var label = period.label();
+            add(host, bar(period.from(), to, y, height, period.ink(), label, host + ": " + label));
+        }
+    }
+
+    /// The top of the next free strip below a host's bar.
+    private Map<String, Integer> nextStrips() {
+        var tops = new HashMap<String, Integer>(); // looked up, never iterated
+        marks.forEach((host, list) ->
+                tops.put(
+                        host,
+                        list.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR) + 1));
+        return tops;
+    }
+
+    private void roles(Roles roles) {
+        var tops = nextStrips();
+        var current = new HashMap<String, Period>(); // looked up, never iterated
+        roles.replay(
+                run.trace(),
+                (entry, cast) -> {
+                    var host = LogLine.host(entry);
+                    var played =
+                            roles.rules().keySet().stream()
+                                    .filter(role -> cast.isPlayed(role, host))
+                                    .collect(Collectors.joining(", "));
+                    var before = current.get(host);
+                    if (tops.containsKey(host)
+                            && (before == null || !before.label().equals(played))) {
+                        draw(host, before, entry.time(), tops.get(host), STRIP);
+                        current.put(host, new Period(entry.time(), played, "f-detecting"));
+                    }
+                });
+        run.hosts().forEach(host -> draw(host, current.get(host), run.end(), tops.get(host), STRIP));
+    }
+
+    /// Faults that do not show in a host's state, and cuts of its links.
+    private void faults() {
+        var tops = nextStrips();
+        for (var fault : run.faults()) {
+            var to = fault.to().orElse(run.end());
+            for (var host : fault.changedHosts() ? List.<String>of() : fault.hosts()) {
+                int y = tops.get(host);
+                add(host, bar(fault.from(), to, y, STRIP, "f-fault", fault.kind(), fault.toString()));
+            }
+        }
+        var below = nextStrips();
+        for (var cut : Cut.in(run)) {
+            var label = "cannot reach " + Text.list(cut.peers());
+            int y = below.get(cut.host());
+            add(
+                    cut.host(),
+                    bar(cut.from(), cut.to(), y, STRIP, "f-fault", label, cut.host() + " " + label));
+        }
+    }
+
+    private void warnings() {
+        var last = new HashMap<String, Long>(); // looked up, never iterated
+        long gap = run.end().nanos() / TICKS_PER_RUN;
+        MergedLog.read(
+                run,
+                line -> {
+                    long now = line.time().nanos();
+                    if (line.isProblem() && now - last.getOrDefault(line.host(), -gap) >= gap) {
+                        last.put(line.host(), now);
+                        var title = Text.time(line.time()) + " " + Text.line(line.text());
+                        add(
+                                line.host(),
+                                new Mark(
+                                        line.time(),
+                                        line.time(),
+                                        0,
+                                        TICKS - 1,
+                                        "f-bad",
+                                        "",
+                                        () -> title));
+                    }
+                });
+    }
+
+    private void mentions(Evidence evidence) {
+        for (var line : evidence.mentions().lines()) {
+            add(
+                    line.host(),
+                    new Mark(
+                            line.time(),
+                            line.time(),
+                            TICKS + BAR / 2,
+                            0,
+                            "f-found",
+                            "",
+                            () -> Text.time(line.time()) + " " + line.text()));
+        }
+    }
+}

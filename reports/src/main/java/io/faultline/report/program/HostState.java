@@ -1,0 +1,38 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.Trace;
+
+/// The states that the lane of a host shows.
+enum HostState {
+    UP("up", "f-healthy"),
+    PAUSED("paused", "f-paused"),
+    KILLED("killed", "f-halted"),
+    CRASHED("crashed", "f-down"),
+    STOPPED("stopped", "f-stopped"),
+    EXITED("exited", "f-grid"),
+    HUNG("hung", "f-queued");
+
+    private final String label;
+    private final String ink;
+
+    HostState(String label, String ink) {
+        this.label = label;
+        this.ink = ink;
+    }
+
+    /// Tells a kill from a power failure; the trace records both as `node-crashed`.
+    static HostState after(Trace.Entry crash, ProgramRun run) {
+        return run.faults().stream().anyMatch(it -> it.kind().equals("kill") && it.caused(crash))
+                ? KILLED
+                : CRASHED;
+    }
+
+    String description() {
+        return label;
+    }
+
+    /// The CSS class that fills its bar.
+    String ink() {
+        return ink;
+    }
+}

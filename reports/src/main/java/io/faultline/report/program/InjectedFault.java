@@ -1,0 +1,167 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Parting;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.Observed.NodeWiped;
+import io.faultline.report.course.Strike;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// One occurrence of a fault, and the hosts that it hit.
+final class InjectedFault {
+
+    private static final Pattern SEPARATOR = Pattern.compile("[^\\w=-]+");
+
+    /// Parts of a selector that choose only some of the hosts that it names.
+    private static final Pattern SUBSET = Pattern.compile("\\b(count|share|role|whole): ");
+
+    private static final Set<String> CUTS = Set.of("isolation", "bridge", "majorities-ring");
+
+    private final FaultInjected fault;
+    private final int entry;
+    private final SimTime from;
+    private final SortedSet<String> hosts = new TreeSet<>();
+    private final Set<Integer> effects = new HashSet<>(); // looked up, never iterated
+    private Optional<SimTime> to = Optional.empty();
+    private Optional<String> firstAffected = Optional.empty();
+    private Optional<String> sides = Optional.empty();
+
+    private InjectedFault(FaultInjected fault, Trace.Entry injection) {
+        this.fault = fault;
+        entry = injection.index();
+        from = injection.time();
+    }
+
+    /// The faults of a run, in order of injection.
+    static List<InjectedFault> in(Trace trace, Set<String> hosts, List<Parting> cuts) {
+        var faults = new LinkedHashMap<Strike, InjectedFault>();
+        for (var entry :
+                trace.only(
+                        FaultInjected.class,
+                        FaultTookEffect.class,
+                        FaultHealed.class,
+                        NodeCrashed.class,
+                        NodeStopped.class,
+                        NodePaused.class,
+                        NodeWiped.class)) {
+            switch (entry.what()) {
+                case FaultInjected it ->
+                        faults.put(Strike.of(it), new InjectedFault(it, entry));
+                case FaultHealed it ->
+                        Optional.ofNullable(faults.get(Strike.of(it)))
+                                .ifPresent(fault -> fault.to = Optional.of(entry.time()));
+                case FaultTookEffect it ->
+                        Optional.ofNullable(faults.get(Strike.of(it)))
+                                .ifPresent(
+                                        fault -> fault.firstAffected = Optional.of(entry.actor()));
+                default ->
+                        Strike.behind(entry, trace)
+                                .map(faults::get)
+                                .filter(fault -> fault.to.isEmpty())
+                                .ifPresent(fault -> fault.hit(entry));
+            }
+        }
+        faults.values().forEach(fault -> fault.locate(hosts, cuts));
+        return new ArrayList<>(faults.values());
+    }
+
+    private void hit(Trace.Entry effect) {
+        effects.add(effect.index());
+        hosts.add(LogLine.host(effect));
+    }
+
+    /// Finds the targets of a fault that changed no host's state, such as a slow disk.
+    private void locate(Set<String> known, List<Parting> cuts) {
+        if (!hosts.isEmpty()) {
+            return;
+        }
+        if (kind().endsWith("split") || CUTS.contains(kind())) {
+            sides =
+                    cuts.stream()
+                            .filter(cut -> cut.since().equals(from) && !cut.isWhole())
+                            .findFirst()
+                            .map(InjectedFault::sides);
+        } else if (SUBSET.matcher(fault.detail()).find()) {
+            firstAffected.filter(known::contains).ifPresent(hosts::add);
+        } else {
+            SEPARATOR
+                    .splitAsStream(fault.detail())
+                    .map(word -> word.substring(word.indexOf('=') + 1))
+                    .filter(known::contains)
+                    .forEach(hosts::add);
+        }
+    }
+
+    private static String sides(Parting cut) {
+        return cut.sides().stream()
+                .map(side -> Text.list(side.stream().map(NodeId::name).toList()))
+                .collect(Collectors.joining(" | "));
+    }
+
+    String kind() {
+        return fault.kind();
+    }
+
+    /// The trace index of its injection.
+    int entry() {
+        return entry;
+    }
+
+    SimTime from() {
+        return from;
+    }
+
+    /// Empty if it never ended.
+    Optional<SimTime> to() {
+        return to;
+    }
+
+    /// Empty for a fault on links, or if the trace does not identify the hosts.
+    Set<String> hosts() {
+        return hosts;
+    }
+
+    /// Whether it crashed, stopped, paused or wiped a host in this entry of the trace.
+    boolean caused(Trace.Entry effect) {
+        return effects.contains(effect.index());
+    }
+
+    boolean changedHosts() {
+        return !effects.isEmpty();
+    }
+
+    /// For example `crash of server`.
+    String summary() {
+        return Text.line(
+                kind()
+                        + (hosts.isEmpty() ? "" : " of " + Text.list(hosts))
+                        + sides.map(it -> " (" + it + ")").orElse(""));
+    }
+
+    String name() {
+        return "fault " + fault.fault() + (fault.occurrence() == 1 ? "" : " #" + fault.occurrence());
+    }
+
+    /// For example `fault 0 #2: crash of server`.
+    @Override
+    public String toString() {
+        return name() + ": " + summary() + (firstAffected.isPresent() ? "" : " (no effect)");
+    }
+}

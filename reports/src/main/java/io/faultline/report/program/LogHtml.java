@@ -1,0 +1,148 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.Kind;
+import io.faultline.report.html.Html;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.Quantity;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes the merged log. If it does not fit, it keeps the lines that the evidence quotes, then
+/// events, warnings and other lines, each closest to the failure first.
+final class LogHtml {
+
+    private static final int LINES = 12_000;
+
+    private final ProgramRun run;
+    private final List<String> values;
+    private final SimTime focus;
+    private final SortedMap<Integer, String> rows = new TreeMap<>();
+    private int total;
+    private int shortened;
+    private int bytes;
+
+    /// @param budget the bytes for its lines
+    LogHtml(ProgramRun run, List<Evidence> evidence, int budget) {
+        this.run = run;
+        values = evidence.stream().limit(1).flatMap(it -> it.values().stream()).toList();
+        focus =
+                evidence.stream()
+                        .map(Evidence::focus)
+                        .findFirst()
+                        .or(() -> run.faults().stream().map(InjectedFault::from).findFirst())
+                        .orElse(SimTime.ZERO);
+        var cited = cited(evidence);
+        var quoted = new Nearest<LogLine>(focus, LINES);
+        var events = new Nearest<LogLine>(focus, LINES);
+        var problems = new Nearest<LogLine>(focus, LINES);
+        var others = new Nearest<LogLine>(focus, LINES);
+        MergedLog.read(
+                run,
+                line -> {
+                    total++;
+                    if (cited.containsKey(line.entry())) {
+                        quoted.add(line.time(), line);
+                    } else if (line.level().isProblem()) {
+                        problems.add(line.time(), line);
+                    } else if (line.source() == Source.EVENT) {
+                        events.add(line.time(), line);
+                    } else {
+                        others.add(line.time(), line);
+                    }
+                });
+        // No class of lines may crowd out the later ones, but each may use what they leave.
+        take(quoted, budget, LINES);
+        take(events, budget / 4, LINES / 4);
+        take(problems, budget / 2, LINES / 2);
+        Stream.of(others, problems, events).forEach(lines -> take(lines, budget, LINES));
+    }
+
+    private static Map<Integer, Line> cited(List<Evidence> evidence) {
+        return evidence.stream()
+                .flatMap(it ->
+                        Stream.concat(
+                                it.witness().stream(),
+                                it.sections().stream()
+                                        .flatMap(section -> section.content().lines().stream())))
+                .collect(Collectors.toMap(Line::entry, line -> line, (first, _) -> first));
+    }
+
+    private void take(Nearest<LogLine> lines, int maxBytes, int maxRows) {
+        for (var line : lines.nearestFirst()) {
+            if (rows.containsKey(line.entry())) {
+                continue;
+            }
+            var row = row(line);
+            int size = Text.bytes(row);
+            if (rows.size() >= maxRows || bytes + size > maxBytes) {
+                return;
+            }
+            rows.put(line.entry(), row);
+            bytes += size;
+            shortened += line.text().length() > Text.LINE ? 1 : 0;
+        }
+    }
+
+    private String row(LogLine line) {
+        var html = Html.part();
+        html.write(
+                "<div id=\"l%s\" class=\"%s%s\"><time>%s</time><b>%s</b><span>",
+                line.entry(),
+                Kind.name(line.level()),
+                line.source() == Source.EVENT ? " event" : "",
+                Text.time(line.time()),
+                line.host());
+        int mention =
+                values.stream()
+                        .mapToInt(value -> Mentions.find(line.text(), value, 0))
+                        .filter(at -> at >= 0)
+                        .findFirst()
+                        .orElse(0);
+        EvidenceHtml.highlight(Text.around(line.text(), mention), values, html);
+        html.raw("</span></div>\n");
+        return html.toString();
+    }
+
+    boolean has(int entry) {
+        return rows.containsKey(entry);
+    }
+
+    void write(Html html) {
+        html.raw("<div class=\"controls\" hidden><select id=\"host\" aria-label=\"Host\">");
+        html.raw("<option value=\"\">All hosts</option>");
+        run.hosts().forEach(host -> html.element("option", host));
+        html.raw(
+                """
+                </select><select id="level" aria-label="Level"><option value="0">All levels\
+                </option><option value="1">Info and above</option><option value="2">Warnings and\
+                 errors</option><option value="3">Errors</option></select>\
+                <input id="text" type="search" placeholder="Filter by text" aria-label="Text">\
+                <span id="shown" role="status"></span></div>
+                <div class="lines tall" id="log" tabindex="0" role="region" aria-label="Log">
+                """);
+        rows.values().forEach(html::raw);
+        html.raw("</div>\n<p class=\"note\" id=\"omitted\">");
+        if (rows.size() < total) {
+            html.write(
+                    "Omitted: %s of %s. The report keeps the witness, then the events, warnings"
+                            + " and other lines closest to %s. ",
+                    Quantity.count(total - rows.size()),
+                    Quantity.count(total, "line"),
+                    Text.time(focus));
+        }
+        if (shortened > 0) {
+            html.write(
+                    "Shortened to %s characters: %s. ",
+                    Text.LINE, Quantity.count(shortened, "line"));
+        }
+        html.raw("Lines in italics are events, not program output.");
+        html.raw(" <code>events.ndjson</code> contains every line in full.</p>\n");
+    }
+}

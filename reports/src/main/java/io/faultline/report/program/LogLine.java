@@ -1,0 +1,45 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.Observed.NodeWiped;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+
+/// A line of the merged log: program output, or an event that Faultline observed.
+///
+/// @param entry its index in the trace
+/// @param host empty for a fault
+/// @param text unabridged, and not yet printable
+record LogLine(int entry, SimTime time, String host, Level level, Source source, String text) {
+
+    enum Source {
+        OUTPUT,
+        /// Output that belongs to the line before it, such as a stack frame.
+        CONTINUATION,
+        EVENT
+    }
+
+    /// Whether it begins the report of a warning or an error.
+    boolean isProblem() {
+        return level.isProblem() && source != Source.CONTINUATION;
+    }
+
+    /// The host on which something was observed.
+    static String host(Trace.Entry entry) {
+        return switch (entry.what()) {
+            case NodeCrashed(var node) -> node.name();
+            case NodeStopped(var node) -> node.name();
+            case NodePaused(var node) -> node.name();
+            case NodeResumed(var node) -> node.name();
+            case NodeRestarted(var node, _) -> node.name();
+            case NodeWiped(var node) -> node.name();
+            case ConnectionFailed failed -> failed.node().name();
+            default -> entry.actor();
+        };
+    }
+}

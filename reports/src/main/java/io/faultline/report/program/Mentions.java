@@ -1,0 +1,58 @@
+package io.faultline.report.program;
+
+import java.util.List;
+import java.util.OptionalInt;
+
+/// Finds values in log lines as whole words, so that `order-1` does not match `order-15`.
+///
+/// @param object the register or collection that holds the values
+record Mentions(List<String> values, String object) {
+
+    static final Mentions NONE = new Mentions(List.of(), "");
+
+    /// Shorter values, such as `3`, occur by coincidence.
+    private static final int DISTINCTIVE = 5;
+
+    /// The position of a value in a line. A short value counts only if the line also names the
+    /// object.
+    OptionalInt in(String line) {
+        for (var value : values) {
+            int at = find(line, value, 0);
+            if (at >= 0 && (value.length() >= DISTINCTIVE || followsObject(line, value))) {
+                return OptionalInt.of(at);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private boolean followsObject(String line, String value) {
+        int at = find(line, object, 0);
+        return at >= 0 && find(line, value, at + object.length()) >= 0;
+    }
+
+    /// The first occurrence of a whole word, or -1.
+    static int find(String line, String word, int from) {
+        if (word.isEmpty()) {
+            return -1;
+        }
+        int at = line.indexOf(word, from);
+        while (at >= 0 && (continues(line, at - 1, -1) || continues(line, at + word.length(), 1))) {
+            at = line.indexOf(word, at + 1);
+        }
+        return at;
+    }
+
+    /// Whether a word goes on at an index. A dash or dot joins digits, as in `order-1-2` or `3.5`.
+    private static boolean continues(String line, int index, int direction) {
+        if (index < 0 || index >= line.length()) {
+            return false;
+        }
+        char c = line.charAt(index);
+        int next = index + direction;
+        return Character.isLetterOrDigit(c)
+                || (c == '-' || c == '.')
+                        && next >= 0
+                        && next < line.length()
+                        && Character.isDigit(line.charAt(next));
+    }
+}

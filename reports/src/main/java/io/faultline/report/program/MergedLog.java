@@ -1,0 +1,155 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.Observed.NodeWiped;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.PortClosed;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.ThreadFreed;
+import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.report.course.Strike;
+import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.verdict.Assertion;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Reads the output and the events of all hosts in order, without retaining them.
+final class MergedLog {
+
+    private final ProgramRun run;
+    private final Map<String, Level> levels = new HashMap<>(); // of each host's last line
+    private final Map<Strike, InjectedFault> faults = new HashMap<>(); // looked up, never iterated
+
+    private MergedLog(ProgramRun run) {
+        this.run = run;
+    }
+
+    static void read(ProgramRun run, Consumer<LogLine> reader) {
+        var log = new MergedLog(run);
+        for (var entry :
+                run.trace()
+                        .only(
+                                ProgramObserved.class,
+                                FaultInjected.class,
+                                FaultHealed.class,
+                                NodeCrashed.class,
+                                NodeStopped.class,
+                                NodePaused.class,
+                                NodeResumed.class,
+                                NodeWiped.class,
+                                ConnectionFailed.class)) {
+            reader.accept(log.line(entry));
+        }
+    }
+
+    private LogLine line(Trace.Entry entry) {
+        return switch (entry.what()) {
+            case Printed(var line, _) -> output(entry, line);
+            case AntithesisOutput(var line) -> output(entry, line);
+            case FaultInjected it -> {
+                var fault = run.faults().get(faults.size());
+                faults.put(Strike.of(it), fault);
+                yield fault(entry, fault.name() + " begins: " + fault.summary());
+            }
+            case FaultHealed it -> {
+                var fault = faults.get(Strike.of(it));
+                yield fault(entry, fault.name() + " ends: " + fault.summary());
+            }
+            case ProgramObserved it -> program(entry, it);
+            case ConnectionFailed it -> event(entry, Level.WARN, describe(it));
+            case NodeCrashed _ ->
+                    event(entry, Level.INFO, HostState.after(entry, run).description());
+            case NodeStopped _ -> event(entry, Level.INFO, "stopped");
+            case NodePaused _ -> event(entry, Level.INFO, "paused");
+            case NodeResumed _ -> event(entry, Level.INFO, "resumed");
+            case NodeWiped _ -> event(entry, Level.INFO, "disk wiped");
+            default -> throw new IllegalArgumentException(entry + " is not a log line");
+        };
+    }
+
+    private LogLine output(Trace.Entry entry, String line) {
+        var host = entry.actor();
+        boolean continues =
+                line.startsWith("\t")
+                        || line.startsWith("Caused by: ")
+                        || line.startsWith(" ") && line.stripLeading().startsWith("at ");
+        var level =
+                continues ? levels.getOrDefault(host, Level.INFO) : Level.of(line).orElse(Level.INFO);
+        levels.put(host, level);
+        return new LogLine(
+                entry.index(),
+                entry.time(),
+                host,
+                level,
+                continues ? Source.CONTINUATION : Source.OUTPUT,
+                Assertion.in(line).map(Object::toString).orElse(line));
+    }
+
+    private static LogLine program(Trace.Entry entry, ProgramObserved what) {
+        return switch (what) {
+            case ProgramStarted(int start) ->
+                    event(entry, Level.INFO, start == 1 ? "started" : "restarted");
+            case ProgramExited(int code) ->
+                    event(entry, code == 0 ? Level.INFO : Level.ERROR, "exited with code " + code);
+            case PortOpened(int port) -> event(entry, Level.INFO, "listening on port " + port);
+            case PortClosed(int port) -> event(entry, Level.INFO, "closed port " + port);
+            case ThreadStuck(var thread, var why) ->
+                    event(entry, Level.WARN, "stalled: thread '" + thread + "' " + why);
+            case ThreadFreed(var thread) ->
+                    event(entry, Level.INFO, "thread '" + thread + "' is no longer stalled");
+            case UncaughtException(var thread, var exception, _) ->
+                    event(
+                            entry,
+                            Level.ERROR,
+                            "uncaught exception in thread '" + thread + "': " + exception);
+            case AssertionFailed(var thread, var exception, _) ->
+                    event(
+                            entry,
+                            Level.ERROR,
+                            "assertion failed in thread '" + thread + "': " + exception);
+            case ThreadDeadlock(var threads, _) ->
+                    event(entry, Level.ERROR, "deadlock between threads " + threads);
+            case ProgramHung(var why) ->
+                    event(entry, Level.WARN, "hung: no thread can run again, and " + why);
+            default -> event(entry, Level.INFO, what.toString());
+        };
+    }
+
+    static String describe(ConnectionFailed failed) {
+        return "connection to %s (port %s) %s"
+                .formatted(
+                        failed.peer(),
+                        failed.port(),
+                        switch (failed.why()) {
+                            case REFUSED -> "refused";
+                            case RESET -> "reset";
+                            case TIMED_OUT -> "timed out";
+                        });
+    }
+
+    private static LogLine event(Trace.Entry entry, Level level, String text) {
+        return new LogLine(
+                entry.index(), entry.time(), LogLine.host(entry), level, Source.EVENT, text);
+    }
+
+    private static LogLine fault(Trace.Entry entry, String text) {
+        return new LogLine(entry.index(), entry.time(), "", Level.INFO, Source.EVENT, text);
+    }
+}

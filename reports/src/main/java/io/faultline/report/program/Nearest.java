@@ -1,0 +1,54 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/// Keeps a bounded number of items: those closest in time to a focus.
+final class Nearest<T> {
+
+    private record Item<T>(long distance, int position, T value) {}
+
+    private final Comparator<Item<T>> byDistance =
+            Comparator.<Item<T>>comparingLong(Item::distance).thenComparingInt(Item::position);
+    private final Queue<Item<T>> kept = new PriorityQueue<>(byDistance.reversed());
+    private final SimTime focus;
+    private final int capacity;
+    private int added;
+
+    Nearest(SimTime focus, int capacity) {
+        this.focus = focus;
+        this.capacity = capacity;
+    }
+
+    void add(SimTime time, T value) {
+        long distance = Math.abs(time.nanos() - focus.nanos());
+        added++;
+        if (kept.size() == capacity) {
+            if (distance >= kept.element().distance()) {
+                return;
+            }
+            kept.remove();
+        }
+        kept.add(new Item<>(distance, added, value));
+    }
+
+    List<T> nearestFirst() {
+        return kept.stream().sorted(byDistance).map(Item::value).toList();
+    }
+
+    /// In the order in which they were added.
+    List<T> inOrder() {
+        return kept.stream()
+                .sorted(Comparator.comparingInt(Item::position))
+                .map(Item::value)
+                .toList();
+    }
+
+    int omitted() {
+        return added - kept.size();
+    }
+}

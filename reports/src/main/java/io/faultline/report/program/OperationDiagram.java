@@ -1,0 +1,103 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.html.Html;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Operation;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/// Draws the operations of a witness as intervals, with the faults that began among them. The axis
+/// shows the order of events, not their distance, because that is what linearizability depends on.
+final class OperationDiagram {
+
+    private static final int FAULTS = 3;
+    private static final int COLUMNS = 24;
+
+    private record Row(SimTime from, SimTime to, String who, String text, String ink) {}
+
+    private final List<Row> rows = new ArrayList<>();
+    private final NavigableSet<SimTime> instants = new TreeSet<>();
+
+    OperationDiagram(Evidence evidence) {
+        evidence.operations().forEach(operation -> add(row(operation)));
+        if (!rows.isEmpty()) {
+            var faults = new Nearest<Line>(evidence.focus(), FAULTS);
+            evidence.faults().lines().stream()
+                    .filter(fault -> !fault.time().isBefore(instants.first()))
+                    .filter(fault -> !fault.time().isAfter(instants.last()))
+                    .forEach(fault -> faults.add(fault.time(), fault));
+            faults.inOrder()
+                    .forEach(it -> add(new Row(it.time(), it.time(), "", it.text(), "f-fault")));
+        }
+        rows.sort(Comparator.comparing(Row::from));
+    }
+
+    private void add(Row row) {
+        rows.add(row);
+        instants.add(row.from());
+        instants.add(row.to());
+    }
+
+    private static Row row(Operation operation) {
+        var took = Text.between(operation.from(), operation.to());
+        var text =
+                "%s (%s %s)%s"
+                        .formatted(
+                                operation.text(),
+                                switch (operation.status()) {
+                                    case OK -> "returned after";
+                                    case REFUSED -> "refused after";
+                                    case NO_RESPONSE -> "no response in";
+                                },
+                                took,
+                                operation.witness() ? " ✗" : "");
+        var ink = operation.status() == Status.OK ? "f-good" : "f-suspected";
+        return new Row(
+                operation.from(),
+                operation.to(),
+                operation.client(),
+                text,
+                operation.witness() ? "f-bad" : ink);
+    }
+
+    /// The position of an instant, as a fraction of the width.
+    private double position(SimTime time) {
+        return (double) instants.headSet(time).size() / Math.max(1, instants.size() - 1);
+    }
+
+    /// Lines for a terminal.
+    List<String> text() {
+        int width = rows.stream().mapToInt(row -> row.who().length()).max().orElse(0);
+        var lines = new ArrayList<String>();
+        for (var row : rows) {
+            int from = (int) Math.round(position(row.from()) * COLUMNS);
+            int to = (int) Math.round(position(row.to()) * COLUMNS);
+            var bar = from == to ? "│" : "├" + "─".repeat(to - from - 1) + "┤";
+            var drawn = " ".repeat(from) + bar + " ".repeat(COLUMNS - to);
+            lines.add(EvidenceText.row(row.from(), row.who(), width, drawn + "  " + row.text()));
+        }
+        return lines;
+    }
+
+    void write(Html html) {
+        html.raw("<div class=\"diagram\">\n");
+        for (var row : rows) {
+            double from = position(row.from()) * 0.98;
+            double width = Math.max(0.012, position(row.to()) * 0.98 - from);
+            html.write(
+                    "<div><time>%s</time><b>%s</b><span>%s</span>",
+                    Text.time(row.from()), row.who(), row.text());
+            html.write(
+                    "<svg width=\"100%\" height=\"16\" aria-hidden=\"true\"><rect class=\"%s\""
+                            + " x=\"%s\" width=\"%s\" height=\"16\" rx=\"3\"/></svg></div>\n",
+                    row.ink(), Lane.percent(from), Lane.percent(width));
+        }
+        html.raw("</div>\n");
+    }
+}

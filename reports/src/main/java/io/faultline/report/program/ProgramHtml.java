@@ -1,0 +1,32 @@
+package io.faultline.report.program;
+
+import io.faultline.report.html.Html;
+import io.faultline.report.verdict.Verdict;
+
+/// Writes the witness, timeline and log of a run. They need `program.css` and `program.js`.
+public final class ProgramHtml {
+
+    /// Allows for the attributes that [Html#page] adds to each mark, and for links to the log.
+    private static final double GROWTH = 1.25;
+
+    private static final int LOG_BYTES = 2_500_000;
+
+    private ProgramHtml() {}
+
+    /// @param budget the number of bytes that the sections may add to a document
+    public static void write(ProgramRun run, Verdict verdict, int budget, Html html) {
+        var evidence = run.evidence(verdict);
+        var timeline = Html.part();
+        new TimelineHtml(run, evidence, timeline).write();
+        var unlinked = Html.part();
+        EvidenceHtml.write(evidence, unlinked);
+        int used = (int) (GROWTH * Text.bytes(timeline.toString() + unlinked));
+        var log = new LogHtml(run, evidence, Math.min(LOG_BYTES, budget - used));
+        if (!evidence.isEmpty()) {
+            html.raw("<h2 id=\"witness\">Witness</h2>\n");
+            EvidenceHtml.write(evidence, log::has, html);
+        }
+        html.raw("<h2 id=\"when\">Timeline</h2>\n" + timeline + "<h2 id=\"output\">Log</h2>\n");
+        log.write(html);
+    }
+}

@@ -1,0 +1,82 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.Parting;
+import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.verdict.Verdict;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// A finished run of programs: the hosts, faults and client calls that its trace contains.
+public final class ProgramRun {
+
+    private final Trace trace;
+    private final SimTime end;
+    private final List<Parting> cuts;
+    private final Optional<Roles> roles;
+    private final SortedSet<String> hosts = new TreeSet<>();
+    private final List<InjectedFault> faults;
+    private List<ClientCall> calls;
+
+    /// @param cuts how the network was cut
+    public ProgramRun(Trace trace, SimTime end, List<Parting> cuts, Optional<Roles> roles) {
+        this.trace = trace;
+        this.end = end;
+        this.cuts = List.copyOf(cuts);
+        this.roles = roles;
+        trace.only(ProgramStarted.class).forEach(entry -> hosts.add(entry.actor()));
+        faults = InjectedFault.in(trace, hosts, cuts);
+    }
+
+    /// The evidence for the violations of a verdict, the earliest first.
+    public List<Evidence> evidence(Verdict verdict) {
+        return EvidenceSearch.in(this, verdict);
+    }
+
+    Trace trace() {
+        return trace;
+    }
+
+    SimTime end() {
+        return end;
+    }
+
+    List<Parting> cuts() {
+        return cuts;
+    }
+
+    Optional<Roles> roles() {
+        return roles;
+    }
+
+    SortedSet<String> hosts() {
+        return Collections.unmodifiableSortedSet(hosts);
+    }
+
+    List<InjectedFault> faults() {
+        return faults;
+    }
+
+    List<ClientCall> calls() {
+        if (calls == null) {
+            calls = ClientCall.in(trace);
+        }
+        return calls;
+    }
+
+    SimTime time(int entry) {
+        return trace.get(entry).time();
+    }
+
+    /// When a call ended; the end of the run if it was still pending.
+    SimTime end(ClientCall call) {
+        return call.end().map(this::time).orElse(end);
+    }
+}

@@ -1,0 +1,135 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.html.Html;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.text.Quantity;
+
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/// Writes the timeline of a run of programs. It is complete without JavaScript; `program.js` adds
+/// zooming and the link to the log.
+final class TimelineHtml {
+
+    private static final int HOST_BYTES = 350_000;
+    private static final int CLIENT_BYTES = 700_000;
+    private static final int CONNECTION_BYTES = 250_000;
+    private static final int LANES = 100;
+
+    private final ProgramRun run;
+    private final List<Evidence> evidence;
+    private final List<SimTime> failure;
+    private final Html html;
+
+    TimelineHtml(ProgramRun run, List<Evidence> evidence, Html html) {
+        this.run = run;
+        this.evidence = evidence;
+        this.html = html;
+        failure = evidence.stream().limit(1).map(Evidence::time).toList();
+    }
+
+    void write() {
+        html.write(
+                "<div class=\"card\" id=\"lanes\" data-end=\"%s\"", Axis.seconds(run.end().nanos()));
+        evidence.stream()
+                .limit(1)
+                .forEach(it -> html.write(" data-focus=\"%s\"", Axis.seconds(it.focus().nanos())));
+        html.raw(
+                """
+                ><div class="controls" hidden><button type="button" id="zoom-in">Zoom in</button>\
+                <button type="button" id="zoom-out">Zoom out</button>\
+                <button type="button" id="earlier" aria-label="Earlier">←</button>\
+                <button type="button" id="later" aria-label="Later">→</button>\
+                <button type="button" id="whole">Whole run</button>\
+                <span>Click to scroll the log; drag to zoom.</span></div>
+                <div id="tracks"><div id="cursor" hidden></div><div id="selection" hidden></div>
+                """);
+        Axis.write(run.end(), html);
+        boolean isMerged = lanes(HostLanes.of(run, evidence), HOST_BYTES);
+        isMerged |= lanes(ClientLanes.of(run), CLIENT_BYTES);
+        var connections = ConnectionLanes.of(run);
+        if (!connections.isEmpty()) {
+            html.write(
+                    "<details id=\"connections\"><summary>Connections: %s of hosts</summary>\n",
+                    Quantity.count(connections.size(), "pair"));
+            isMerged |= lanes(connections, CONNECTION_BYTES);
+            html.raw("<ul class=\"legend\">");
+            key("f-healthy", 18, "traffic");
+            key("f-fault", 18, "link cut");
+            key("f-bad", 2, "refused, reset or timed out");
+            dot("f-muted", "lost packet");
+            html.raw("</ul></details>\n");
+        }
+        html.raw("</div>\n<p id=\"picked\" class=\"note\" role=\"status\" hidden></p>\n");
+        legend();
+        if (isMerged) {
+            html.raw("<p class=\"note\">To limit the size of this report, neighbouring marks of");
+            html.raw(" the same kind are merged; their tooltips give the count.</p>\n");
+        }
+        html.raw("</div>\n");
+    }
+
+    /// Shares a budget among lanes; the smaller ones leave their remainder to the larger ones.
+    ///
+    /// @return whether marks were merged
+    private boolean lanes(List<Lane> all, int budget) {
+        var lanes = all.stream().limit(LANES).toList();
+        var written = new IdentityHashMap<Lane, String>();
+        int left = budget;
+        for (var lane : lanes.stream().sorted(Comparator.comparingInt(Lane::size)).toList()) {
+            var part = Html.part();
+            lane.write(run.end(), failure, left / (lanes.size() - written.size()), part);
+            written.put(lane, part.toString());
+            left -= Text.bytes(part.toString());
+        }
+        lanes.forEach(lane -> html.raw(written.get(lane)));
+        if (lanes.size() < all.size()) {
+            html.write(
+                    "<p class=\"note\">%s omitted.</p>\n",
+                    Quantity.count(all.size() - lanes.size(), "further lane"));
+        }
+        return lanes.stream().anyMatch(Lane::isMerged);
+    }
+
+    private void legend() {
+        html.raw("<ul class=\"legend\">");
+        key("f-fault", 18, "fault");
+        for (var state : List.of(HostState.PAUSED, HostState.KILLED, HostState.CRASHED)) {
+            key(state.ink(), 18, state.description());
+        }
+        run.roles().ifPresent(_ -> key("f-detecting", 18, "role"));
+        key("f-bad", 2, "warning or error");
+        if (!run.calls().isEmpty()) {
+            for (var status : Status.values()) {
+                key(ClientLanes.ink(status), 18, ClientLanes.label(status));
+            }
+        }
+        evidence.stream()
+                .limit(1)
+                .filter(it -> !it.mentions().lines().isEmpty())
+                .forEach(it -> dot("f-found", "mentions " + String.join(" or ", it.values())));
+        for (var time : failure) {
+            html.write(
+                    "<li><svg class=\"sign\" width=\"4\" height=\"14\"><line class=\"s-bad\""
+                            + " x1=\"2\" x2=\"2\" y2=\"14\"/></svg>failure at %s</li>",
+                    Text.time(time));
+        }
+        html.raw("</ul>\n");
+    }
+
+    private void key(String ink, int width, String meaning) {
+        html.write(
+                "<li><svg class=\"sign\" width=\"%s\" height=\"12\"><rect class=\"%s\""
+                        + " width=\"%s\" height=\"12\"/></svg>%s</li>",
+                width, ink, width, meaning);
+    }
+
+    private void dot(String ink, String meaning) {
+        html.write(
+                "<li><svg class=\"sign\" width=\"8\" height=\"8\"><circle class=\"%s\" cx=\"4\""
+                        + " cy=\"4\" r=\"4\"/></svg>%s</li>",
+                ink, meaning);
+    }
+}

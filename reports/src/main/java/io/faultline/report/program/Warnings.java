@@ -1,0 +1,75 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.text.Quantity;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Summarises the warnings and errors in a period. Lines of one host that differ only in their
+/// numbers count as one.
+final class Warnings {
+
+    private static final int SHOWN = 15;
+    private static final int DISTINCT = 10_000;
+    private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*+");
+
+    /// @param line the member that is closest to the focus
+    private record Group(LogLine line, int count) {}
+
+    private final Map<List<String>, Group> groups = new LinkedHashMap<>();
+    private final SimTime from;
+    private final SimTime to;
+    private final SimTime focus;
+    private int ungrouped;
+
+    Warnings(SimTime from, SimTime to, SimTime focus) {
+        this.from = from;
+        this.to = to;
+        this.focus = focus;
+    }
+
+    void read(LogLine line) {
+        if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
+            return;
+        }
+        var key = List.of(line.host(), NUMBER.matcher(Text.line(line.text())).replaceAll("0"));
+        if (groups.size() < DISTINCT || groups.containsKey(key)) {
+            groups.merge(key, new Group(line, 1), this::merge);
+        } else {
+            ungrouped++;
+        }
+    }
+
+    private Group merge(Group earlier, Group later) {
+        var closer = distance(later) < distance(earlier) ? later : earlier;
+        return new Group(closer.line(), earlier.count() + 1);
+    }
+
+    private long distance(Group group) {
+        return Math.abs(group.line().time().nanos() - focus.nanos());
+    }
+
+    Lines lines() {
+        var nearest = new Nearest<Group>(focus, SHOWN);
+        groups.values().forEach(group -> nearest.add(group.line().time(), group));
+        return new Lines(
+                nearest.inOrder().stream()
+                        .map(Warnings::line)
+                        .sorted(Comparator.comparingInt(Line::entry))
+                        .toList(),
+                nearest.omitted() + ungrouped);
+    }
+
+    private static Line line(Group group) {
+        var line = group.line();
+        var similar =
+                group.count() == 1 ? "" : " (and " + Quantity.count(group.count() - 1) + " similar)";
+        return new Line(line.entry(), line.time(), line.host(), Text.line(line.text()) + similar);
+    }
+}

@@ -1,0 +1,158 @@
+package io.faultline.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Parting;
+import io.faultline.model.fault.RoleRule;
+import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.model.observation.SocketObserved.Failure;
+import io.faultline.report.html.SharedClock;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The HTML report of a run of programs.
+class ProgramReportTest {
+
+    private static final NodeId A = new NodeId("a");
+    private static final NodeId B = new NodeId("b");
+    private static final String DURABLE = "no-acknowledged-write-lost";
+
+    @TempDir private Path directory;
+
+    private String report(ProgramTrace trace) throws IOException {
+        return Files.readString(trace.report(directory));
+    }
+
+    @Test
+    void lanesShowStatesRolesFaultsCutsAndFailedCalls() throws IOException {
+        var leader = new RoleRule(Optional.of(2888), Optional.empty(), Optional.empty());
+        var sides = List.of(List.of(A), List.of(B));
+        var trace =
+                new ProgramTrace("a", "b")
+                        .with(new Roles(Map.of("leader", leader)))
+                        .at(1000, "a", new PortOpened(2888))
+                        .down(2000, "kill", "a")
+                        .down(3000, "crash", "b")
+                        .at(4000, "b", new NodePaused(B))
+                        .at(5000, "b", new NodeResumed(B))
+                        .fault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
+                        .fault(7000, "network-split", "")
+                        .with(new Parting(TraceBuilder.time(7000), sides, List.of(new Parting.Way(0, 1))))
+                        .print(8000, "a", "call 1: write x 1")
+                        .at(8500, "network of a", new ConnectionFailed(A, B, 80, Failure.RESET))
+                        .print(9000, "a", "call 1 has no answer");
+
+        assertThat(report(trace))
+                .contains(
+                        "a: leader, 1.000s to 2.000s",
+                        "a: killed, 2.000s to 2.100s",
+                        "b: crashed, 3.000s to 3.100s",
+                        "b: paused, 4.000s to 5.000s",
+                        "b: up, 5.000s to 60.000s",
+                        "fault 2: slow-disk of b, 6.000s to 60.000s",
+                        "fault 3: network-split (a | b)",
+                        "a cannot reach b, 7.000s to 60.000s",
+                        "call 1: write x 1; at 8.000s, no response, 1.000s",
+                        "8.500s a: connection to b (port 80) reset")
+                .doesNotContain("b cannot reach a", "b: leader");
+    }
+
+    @Test
+    void theLogHasLinesOfEveryLevelAndCompareStillFindsItsData() throws IOException {
+        var report = report(ProgramTrace.duplicate().checked(DURABLE));
+
+        assertThat(report)
+                .contains("DEBUG stored order-15", "INFO stored <mark>order-1</mark>.")
+                .doesNotContain("Omitted", "shard");
+        assertThat(SharedClock.dataOf(report)).isPresent();
+    }
+
+    @Test
+    void programOutputStaysText() throws IOException {
+        var value = "</script><img/src=x>";
+        var trace =
+                new ProgramTrace("a")
+                        .print(1, "a", "call 1: add s " + value)
+                        .print(2, "a", "call 1 returned")
+                        .print(3, "a", "ERROR " + value + " %s \u0007")
+                        .violates("no printed");
+
+        assertThat(report(trace))
+                .contains("<mark>&lt;/script&gt;&lt;img/src=x&gt;</mark> %s \\u0007")
+                .doesNotContain("<img", "\u0007");
+    }
+
+    @Test
+    void aLongRunStaysUnderFiveMegabytesAndKeepsItsWitness() throws IOException {
+        var trace = ProgramTrace.duplicate().checked(DURABLE);
+        var noise = "WARN " + "\"".repeat(400);
+        for (int i = 10; i < 6000; i++) {
+            trace.print(50_000 + i, "client", "call " + i + ": write x " + i)
+                    .print(50_000 + i, "a", noise)
+                    .print(50_000.5 + i, "client", "call " + i + " returned");
+        }
+        var file = trace.report(directory);
+
+        assertThat(Files.size(file)).isLessThan(5_000_000);
+        assertThat(Files.readString(file))
+                .contains("<b>b</b><span>INFO stored <mark>order-1</mark>.", "Omitted: ")
+                .contains("Shortened to 320 characters", "marks of the same kind are merged");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void theLogFollowsItsFiltersAndTheTimeline() throws IOException {
+        var file = ProgramTrace.duplicate().checked(DURABLE).report(directory);
+        try (var browser = Browser.start()) {
+            for (int width : List.of(1440, 390)) {
+                try (var tab = browser.open(file, width, width == 390)) {
+                    assertThat(tab.cutOff()).isEmpty();
+                    tab.click(".axis > svg");
+                    assertThat(shown(tab, ".current")).containsExactly("call 3: list orders a");
+                    tab.drag(".axis > svg", 0.7, 0.9);
+                    assertThat(shown(tab, "")).hasSize(2);
+                    tab.click(".evidence time a");
+                    assertThat(shown(tab, ".current"))
+                            .containsExactly("call 1: add orders order-1");
+                    choose(tab, "host", "b");
+                    assertThat(shown(tab, "")).hasSize(4);
+                    choose(tab, "level", "2");
+                    assertThat(shown(tab, "")).hasSize(2);
+                    choose(tab, "text", "RETRY 2");
+                    assertThat(shown(tab, "")).containsExactly("WARN retry 2 took 31 ms");
+                    assertThat(tab.errors()).isEmpty();
+                    assertThat(tab.requests()).isEmpty();
+                }
+            }
+        }
+    }
+
+    private static void choose(Tab tab, String id, String value) {
+        tab.evaluate(
+                ("{ const e = document.getElementById('%s'); e.value = '%s';"
+                                + " e.dispatchEvent(new Event('input')) }")
+                        .formatted(id, value));
+    }
+
+    private static List<String> shown(Tab tab, String selector) {
+        var script =
+                "Array.from(document.querySelectorAll('#log > div%s:not([hidden]) > span'),"
+                        + " it => it.textContent).join('\\n')";
+        return tab.evaluate(script.formatted(selector)).stringValue().lines().toList();
+    }
+}

@@ -1,0 +1,158 @@
+package io.faultline.report;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.Retelling;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Parting;
+import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.invariant.history.Durability;
+import io.faultline.report.invariant.history.Linearizability;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Verdict;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Builds the result of a one-minute run of programs, line by line. Times are in milliseconds.
+final class ProgramTrace {
+
+    private final Retelling entries = new Retelling();
+    private final List<Judgement> violations = new ArrayList<>();
+    private final List<Parting> cuts = new ArrayList<>();
+    private Optional<Roles> roles = Optional.empty();
+    private int faults;
+
+    ProgramTrace(String... hosts) {
+        for (var host : hosts) {
+            at(0, host, new ProgramStarted(1));
+        }
+    }
+
+    /// Each observation is caused by the one before it.
+    ProgramTrace at(double millis, String actor, Observation... observations) {
+        int cause = Trace.NO_CAUSE;
+        for (var what : observations) {
+            int index = entries.trace().size();
+            entries.add(new Trace.Entry(index, TraceBuilder.time(millis), actor, what, cause), what);
+            cause = index;
+        }
+        return this;
+    }
+
+    ProgramTrace print(double millis, String host, String line) {
+        return at(millis, host, new Printed(line, false));
+    }
+
+    /// A `crash` or `kill` that lasts 100 ms.
+    ProgramTrace down(double millis, String kind, String host) {
+        int fault = faults++;
+        at(
+                millis,
+                host,
+                new FaultInjected(fault, kind, "", List.of()),
+                new FaultTookEffect(fault),
+                new NodeCrashed(new NodeId(host)));
+        return at(millis + 100, host, new FaultHealed(fault, kind), new ProgramStarted(2));
+    }
+
+    /// A fault that changes no host's state, and never ends.
+    ProgramTrace fault(double millis, String kind, String detail) {
+        int fault = faults++;
+        return at(
+                millis,
+                "faults",
+                new FaultInjected(fault, kind, detail, List.of()),
+                new FaultTookEffect(fault));
+    }
+
+    ProgramTrace with(Parting cut) {
+        cuts.add(cut);
+        return this;
+    }
+
+    ProgramTrace with(Roles defined) {
+        roles = Optional.of(defined);
+        return this;
+    }
+
+    /// The last entry violates a check.
+    ProgramTrace violates(String check) {
+        return violates(check, "failed", OptionalInt.of(entries.trace().size() - 1));
+    }
+
+    ProgramTrace violates(String check, String finding, OptionalInt witness) {
+        violations.add(new Judgement(check, Concern.SAFETY, Answer.VIOLATED, finding, witness));
+        return this;
+    }
+
+    /// Applies `linearizable` or `no-acknowledged-write-lost`.
+    ProgramTrace checked(String check) {
+        var trace = entries.trace();
+        var outcome =
+                check.equals("linearizable") ? Linearizability.check(trace) : Durability.check(trace);
+        outcome.anomalies().stream()
+                .findFirst()
+                .ifPresent(it -> violates(check, it.sentence(), OptionalInt.of(it.entry())));
+        return this;
+    }
+
+    Result result() {
+        var end = TraceBuilder.time(60_000);
+        return new Result(
+                "service",
+                1,
+                "0".repeat(64),
+                new Outcome(Outcome.Ending.END_TIME, end, 0),
+                Phases.chaosUntil(end),
+                entries.trace(),
+                new LinkedHashMap<>(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new Verdict(violations),
+                Map.of(),
+                new LinkedHashMap<>(),
+                cuts,
+                "./faultline run service.yaml",
+                "test",
+                Optional.empty(),
+                roles);
+    }
+
+    Path report(Path directory) throws IOException {
+        return new HtmlReport().write(result(), directory);
+    }
+
+    /// A retried write that two servers store, and a read that returns it twice.
+    static ProgramTrace duplicate() {
+        return new ProgramTrace("a", "b", "client")
+                .print(1000, "client", "call 1: add orders order-1")
+                .print(1001, "a", "INFO stored order-1")
+                .down(1002, "kill", "a")
+                .print(1200, "b", "WARN retry 1 took 200 ms")
+                .print(1201, "b", "WARN retry 2 took 31 ms")
+                .print(1202, "b", "INFO stored order-1.")
+                .print(1203, "client", "call 1 returned")
+                .print(2000, "client", "call 2: add orders order-15")
+                .print(2001, "a", "DEBUG stored order-15")
+                .print(2002, "client", "call 2 returned")
+                .print(50_000, "client", "call 3: list orders a")
+                .print(50_001, "client", "call 3 returned order-1 order-1 order-15");
+    }
+}

@@ -1,0 +1,109 @@
+package io.faultline.scenario.explain;
+
+import io.faultline.report.Result;
+import io.faultline.report.html.Html;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.program.Evidence;
+import io.faultline.report.program.EvidenceHtml;
+import io.faultline.report.program.EvidenceText;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.campaign.DamagedResults;
+import io.faultline.scenario.campaign.Fields;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Explains a failed run of programs from its evidence alone, without counterfactual runs.
+///
+/// @param evidence not empty; the first is explained in full
+public record ProgramExplanation(
+        String scenario, long seed, String fingerprint, List<Evidence> evidence) {
+
+    public ProgramExplanation {
+        evidence = List.copyOf(evidence);
+    }
+
+    /// The explanation of a run; empty for a model, or if no check failed.
+    public static Optional<ProgramExplanation> of(Result result) {
+        return Optional.of(result.evidence())
+                .filter(evidence -> !evidence.isEmpty())
+                .map(evidence ->
+                        new ProgramExplanation(
+                                result.scenario(), result.seed(), result.fingerprint(), evidence));
+    }
+
+    /// The explanation that a `result.json` stores; empty if there is no such file, or if it has no
+    /// evidence for a violation.
+    public static Optional<ProgramExplanation> storedIn(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            var fields = Fields.read(Files.readString(file));
+            return fields.values().containsKey("evidence")
+                            && fields.text("verdict").equals("violated")
+                    ? Optional.of(fields.as(ProgramExplanation.class))
+                            .filter(it -> !it.evidence.isEmpty())
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            throw new DamagedResults(file, "its evidence is invalid");
+        }
+    }
+
+    /// @param replay the command that reproduces the run
+    /// @param limit the maximum number of entries in each list
+    public String text(String replay, int limit) {
+        var first = evidence.getFirst();
+        var text = new ArrayList<String>();
+        text.add(scenario + ", seed " + seed + ": " + first.check());
+        text.add(first.finding());
+        text.addAll(EvidenceText.lines(first, limit));
+        if (evidence.size() > 1) {
+            text.addAll(List.of("", Quantity.count(evidence.size() - 1, "other failed check")));
+            evidence.stream().skip(1).forEach(it -> text.add("  " + it.check() + ": " + it.finding()));
+        }
+        text.addAll(List.of("", "reproduce: " + replay));
+        return String.join("\n", text) + "\n";
+    }
+
+    /// @param replay the command that reproduces the run
+    public String json(String replay) {
+        return new JsonObject()
+                .with("schemaVersion", ExplainReport.SCHEMA_VERSION)
+                .with("scenario", scenario)
+                .with("seed", seed)
+                .with("seedText", Long.toString(seed))
+                .with("fingerprint", fingerprint)
+                .with("explained", evidence.getFirst().check())
+                .with("finding", evidence.getFirst().finding())
+                .with("replay", replay)
+                .with("evidence", evidence)
+                .text();
+    }
+
+    /// @param replay the command that reproduces the run
+    public String html(String replay) {
+        return Html.page(
+                "why: " + scenario + " – Faultline",
+                Html.resource("report.css") + Html.resource("program.css"),
+                List.of(),
+                Optional.empty(),
+                html -> {
+                    html.write(
+                            "<header class=\"banner violated\">\n<div class=\"mark\""
+                                + " aria-hidden=\"true\">?</div><div><p class=\"kicker\">Faultline"
+                                + " · explanation</p>\n<h1><span class=\"word\">Why</span> %s"
+                                + " failed</h1>\n<p>Seed %s</p></div></header>\n",
+                            scenario, seed);
+                    EvidenceHtml.write(evidence, html);
+                    html.write(
+                            "<h2>Reproduce the run</h2>\n<div class=\"card\"><div"
+                                    + " class=\"command\"><code>%s</code></div></div>\n",
+                            replay);
+                });
+    }
+}
