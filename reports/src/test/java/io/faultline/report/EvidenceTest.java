@@ -86,6 +86,24 @@ class EvidenceTest {
     }
 
     @Test
+    void aFaultDuringTheMissingWritesIsNamedAndDrawn() {
+        var trace =
+                new ProgramTrace("a", "client")
+                        .fault(1, "slow-disk", "SlowDisk[nodes=[a]]")
+                        .print(2, "client", "call 1: add log entry-1")
+                        .print(3, "client", "call 1 returned")
+                        .print(4, "client", "call 2: list log a")
+                        .print(5, "client", "call 2 returned");
+        var evidence = evidence(trace.checked(DURABLE));
+
+        assertThat(texts(evidence.losses()))
+                .containsExactly("the missing write was acknowledged during fault 0: slow-disk of a");
+        assertThat(evidence.concurrentFaults())
+                .extracting(Evidence.Fault::text)
+                .containsExactly("fault 0: slow-disk of a");
+    }
+
+    @Test
     void aStaleReadShowsBothWritesAndShortValuesOnlyAfterTheirObject() {
         var trace =
                 new ProgramTrace("server", "client")

@@ -67,7 +67,7 @@ class ProgramReportTest {
                         "fault 3: network-split (a | b)",
                         "a cannot reach b, 7.000s to 60.000s",
                         "call 1: write x 1; at 8.000s, no response, 1.000s",
-                        "8.500s a: connection to b (port 80) reset")
+                        "8.500s a: connection with b (port 80) reset")
                 .doesNotContain("b cannot reach a", "b: leader");
     }
 
@@ -110,7 +110,7 @@ class ProgramReportTest {
         assertThat(Files.size(file)).isLessThan(5_000_000);
         assertThat(Files.readString(file))
                 .contains("<b>b</b><span>INFO stored <mark>order-1</mark>.", "Omitted: ")
-                .contains("Shortened to 320 characters", "marks of the same kind are merged");
+                .contains("of more than 320 characters", "marks of the same kind are merged");
     }
 
     @Test

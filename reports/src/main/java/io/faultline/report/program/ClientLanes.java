@@ -147,7 +147,7 @@ final class ClientLanes {
                 .forEach(decade ->
                         lane.gridLine(
                                 y(decade, low, high),
-                                Quantity.time(Math.round(Math.pow(10, decade)))));
+                                Quantity.time(Math.round(Math.pow(10, decade))).replace(".000", "")));
         for (var call : finished) {
             var from = run.time(call.begin());
             lane.add(

@@ -15,10 +15,11 @@ import java.util.Optional;
 /// @param focus the likely time of the cause; long lists keep the items closest to it
 /// @param witness the log line or event that failed the check, unless operations show the failure
 /// @param operations the client operations that contradict each other, or that wrote a value
+/// @param concurrentFaults the faults that were closest to these operations
 /// @param values the lost, duplicated or stale values
 /// @param mentions the log lines of all hosts that contain one of the values
-/// @param losses the missing writes, grouped by the first crash after their acknowledgement
-/// @param faults the faults that began before the failure
+/// @param losses the faults during the missing writes, and the crashes that followed them
+/// @param faults the faults that began before the failure and took effect
 /// @param warnings exceptions and warnings between the first fault and the failure
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
 public record Evidence(
@@ -28,6 +29,7 @@ public record Evidence(
         SimTime focus,
         Optional<Line> witness,
         List<Operation> operations,
+        List<Fault> concurrentFaults,
         List<String> values,
         Lines mentions,
         Lines losses,
@@ -53,13 +55,16 @@ public record Evidence(
             Status status,
             boolean witness) {}
 
+    /// @param to the end of the run if the fault never ended
+    public record Fault(String text, SimTime from, SimTime to) {}
+
     /// A titled list of lines.
     record Section(String title, Lines content) {}
 
     /// The lists that are not empty, in reading order.
     List<Section> sections() {
         return List.of(
-                        new Section("Missing writes, by the next crash", losses),
+                        new Section("Faults during and after the missing writes", losses),
                         new Section("Lines that mention " + String.join(" or ", values), mentions),
                         new Section("Threads", threads),
                         new Section("Faults before the failure", faults),

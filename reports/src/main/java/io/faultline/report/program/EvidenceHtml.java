@@ -51,12 +51,12 @@ public final class EvidenceHtml {
             lines("plain", section.content().lines());
             if (section.content().omitted() > 0) {
                 html.write(
-                        "<p class=\"note\">… and %s more, further from %s.</p>\n",
-                        Quantity.count(section.content().omitted()), Text.time(evidence.focus()));
+                        "<p class=\"note\">… and %s more.</p>\n",
+                        Quantity.count(section.content().omitted()));
             }
         }
         if (evidence.faults().lines().isEmpty()) {
-            html.raw("<p class=\"note\">No fault was injected before the failure.</p>\n");
+            html.raw("<p class=\"note\">No fault took effect before the failure.</p>\n");
         }
     }
 

@@ -8,10 +8,10 @@ import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.Durability;
 import io.faultline.report.invariant.history.Linearizability;
+import io.faultline.report.program.Evidence.Fault;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.Evidence.Operation;
-import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -29,7 +29,7 @@ final class EvidenceSearch {
 
     private static final int CHECKS = 5;
     private static final int OPERATIONS = 8;
-    private static final int MENTIONS = 50;
+    private static final int CONCURRENT_FAULTS = 3;
     private static final int FAULTS = 25;
     private static final String BREAKS = "breaks ";
 
@@ -89,21 +89,18 @@ final class EvidenceSearch {
         var mentions = mentions(calls);
         var losses = anomaly.map(it -> LostWrites.of(it, run)).orElse(new Lines(List.of(), 0));
         var focus = focus(calls);
-        var mentioned = new Nearest<Line>(focus, MENTIONS);
+        var mentioned = new MentioningLines(mentions, focus, detection(calls));
         var warnings = new Warnings(firstFault(), time, focus);
         var threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
         MergedLog.read(
                 run,
                 line -> {
                     if (anomaly.isEmpty() && isWitness(line.entry())) {
-                        quoted = Optional.of(excerpt(line, 0));
+                        quoted = Optional.of(line.excerpt(0));
                     } else {
                         warnings.read(line);
                     }
-                    if (line.source() != Source.EVENT) {
-                        mentions.in(line.text())
-                                .ifPresent(at -> mentioned.add(line.time(), excerpt(line, at)));
-                    }
+                    mentioned.read(line);
                     threads.read(line);
                 });
         return new Evidence(
@@ -113,11 +110,12 @@ final class EvidenceSearch {
                 focus,
                 quoted,
                 calls.stream().map(this::operation).toList(),
+                concurrentFaults(calls),
                 mentions.values().stream().map(Text::line).toList(),
-                new Lines(mentioned.inOrder(), mentioned.omitted()),
+                mentioned.lines(),
                 losses,
                 faults(focus),
-                warnings.lines(),
+                warnings.lines(threads.lines()),
                 threads.lines());
     }
 
@@ -125,8 +123,14 @@ final class EvidenceSearch {
         return witness.filter(it -> it.index() == entry).isPresent();
     }
 
-    private static Line excerpt(LogLine line, int position) {
-        return new Line(line.entry(), line.time(), line.host(), Text.around(line.text(), position));
+    /// When the operation began that revealed the failure, or else the time of the failure.
+    private SimTime detection(List<ClientCall> calls) {
+        return calls.stream()
+                .map(this::operation)
+                .filter(Operation::witness)
+                .map(Operation::from)
+                .findFirst()
+                .orElse(time);
     }
 
     private List<ClientCall> callsOf(Anomaly found) {
@@ -199,7 +203,30 @@ final class EvidenceSearch {
     }
 
     private Stream<InjectedFault> earlierFaults() {
-        return run.faults().stream().filter(fault -> !fault.from().isAfter(time));
+        return run.faults().stream().filter(it -> it.tookEffect() && !it.from().isAfter(time));
+    }
+
+    /// Of the faults that overlap the span of the calls, those closest to a write.
+    private List<Fault> concurrentFaults(List<ClientCall> calls) {
+        if (calls.isEmpty()) {
+            return List.of();
+        }
+        var from = run.time(calls.getFirst().begin());
+        var to = calls.stream().map(run::end).max(Comparator.naturalOrder()).orElseThrow();
+        return earlierFaults()
+                .filter(fault -> fault.distance(from, to) == 0)
+                .sorted(Comparator.comparingLong(fault -> distance(fault, calls)))
+                .limit(CONCURRENT_FAULTS)
+                .map(it -> new Fault(it.toString(), it.from(), it.to().orElse(run.end())))
+                .toList();
+    }
+
+    private long distance(InjectedFault fault, List<ClientCall> calls) {
+        return calls.stream()
+                .filter(call -> call.written().isPresent())
+                .mapToLong(call -> fault.distance(run.time(call.begin()), run.end(call)))
+                .min()
+                .orElse(0);
     }
 
     private SimTime firstFault() {

@@ -32,7 +32,7 @@ public final class EvidenceText {
             add(section.content(), evidence.focus(), limit, text);
         }
         if (evidence.faults().lines().isEmpty()) {
-            text.addAll(List.of("", "No fault was injected before the failure."));
+            text.addAll(List.of("", "No fault took effect before the failure."));
         }
         return text;
     }

@@ -68,7 +68,9 @@ final class HostLanes {
         for (var fault : run.faults()) {
             var to = fault.to().orElse(run.end());
             int y = 2 + rows.place(fault.from(), to) * (BAR + 2);
-            bars.add(bar(fault.from(), to, y, BAR, "f-fault", fault.summary(), fault.toString()));
+            var ink = fault.tookEffect() ? "f-fault" : "f-phase";
+            var label = fault.tookEffect() ? fault.summary() : "no effect";
+            bars.add(bar(fault.from(), to, y, BAR, ink, label, fault.toString()));
         }
         return lane("faults", bars);
     }
@@ -184,7 +186,10 @@ final class HostLanes {
         var tops = nextStrips();
         for (var fault : run.faults()) {
             var to = fault.to().orElse(run.end());
-            for (var host : fault.changedHosts() ? List.<String>of() : fault.hosts()) {
+            if (fault.changedHosts() || !fault.tookEffect()) {
+                continue;
+            }
+            for (var host : fault.hosts()) {
                 int y = tops.get(host);
                 add(host, bar(fault.from(), to, y, STRIP, "f-fault", fault.kind(), fault.toString()));
             }

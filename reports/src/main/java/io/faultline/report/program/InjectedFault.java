@@ -97,7 +97,7 @@ final class InjectedFault {
                     cuts.stream()
                             .filter(cut -> cut.since().equals(from) && !cut.isWhole())
                             .findFirst()
-                            .map(InjectedFault::sides);
+                            .map(cut -> sides(cut, known));
         } else if (SUBSET.matcher(fault.detail()).find()) {
             firstAffected.filter(known::contains).ifPresent(hosts::add);
         } else {
@@ -109,9 +109,11 @@ final class InjectedFault {
         }
     }
 
-    private static String sides(Parting cut) {
+    private static String sides(Parting cut, Set<String> known) {
         return cut.sides().stream()
-                .map(side -> Text.list(side.stream().map(NodeId::name).toList()))
+                .map(side -> side.stream().map(NodeId::name).filter(known::contains).toList())
+                .filter(side -> !side.isEmpty())
+                .map(Text::list)
                 .collect(Collectors.joining(" | "));
     }
 
@@ -143,6 +145,16 @@ final class InjectedFault {
         return effects.contains(effect.index());
     }
 
+    boolean tookEffect() {
+        return firstAffected.isPresent();
+    }
+
+    /// The time between it and a period, in nanoseconds; 0 if they overlap.
+    long distance(SimTime begin, SimTime end) {
+        long after = to.map(it -> begin.nanos() - it.nanos()).orElse(0L);
+        return Math.max(0, Math.max(after, from.nanos() - end.nanos()));
+    }
+
     boolean changedHosts() {
         return !effects.isEmpty();
     }
@@ -162,6 +174,6 @@ final class InjectedFault {
     /// For example `fault 0 #2: crash of server`.
     @Override
     public String toString() {
-        return name() + ": " + summary() + (firstAffected.isPresent() ? "" : " (no effect)");
+        return name() + ": " + summary() + (tookEffect() ? "" : " (no effect)");
     }
 }

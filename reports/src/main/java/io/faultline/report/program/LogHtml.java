@@ -139,8 +139,8 @@ final class LogHtml {
         }
         if (shortened > 0) {
             html.write(
-                    "Shortened to %s characters: %s. ",
-                    Text.LINE, Quantity.count(shortened, "line"));
+                    "Shortened: %s of more than %s characters. ",
+                    Quantity.count(shortened, "line"), Text.LINE);
         }
         html.raw("Lines in italics are events, not program output.");
         html.raw(" <code>events.ndjson</code> contains every line in full.</p>\n");

@@ -29,6 +29,11 @@ record LogLine(int entry, SimTime time, String host, Level level, Source source,
         return level.isProblem() && source != Source.CONTINUATION;
     }
 
+    /// Its printable form, shortened around a position if it is long.
+    Evidence.Line excerpt(int position) {
+        return new Evidence.Line(entry, time, host, Text.around(text, position));
+    }
+
     /// The host on which something was observed.
     static String host(Trace.Entry entry) {
         return switch (entry.what()) {

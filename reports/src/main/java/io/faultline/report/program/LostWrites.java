@@ -15,17 +15,46 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// Groups the writes that a read lacks by the first crash, kill or wipe after their
-/// acknowledgement. This is an order in time: the trace does not record where a write was stored.
+/// Relates the writes that a read lacks to faults: those that were active at every acknowledgement,
+/// and the first crash, kill or wipe after each. This is an order in time; the trace does not
+/// record where a write was stored.
 final class LostWrites {
 
-    private static final int CRASHES = 12;
+    private static final int SHOWN = 12;
 
     private LostWrites() {}
 
     static Lines of(Anomaly anomaly, ProgramRun run) {
         var missing = Set.copyOf(Durability.lost(run.trace(), anomaly.entry()));
+        var writes =
+                run.calls().stream()
+                        .filter(call -> missing.contains(call.begin()))
+                        .sorted(Comparator.comparing(run::end))
+                        .toList();
+        var lines = Stream.concat(during(writes, run), after(writes, anomaly, run)).toList();
+        return new Lines(
+                lines.stream().limit(SHOWN).toList(), Math.max(0, lines.size() - SHOWN));
+    }
+
+    private static Stream<Line> during(List<ClientCall> writes, ProgramRun run) {
+        if (writes.isEmpty()) {
+            return Stream.empty();
+        }
+        var first = run.end(writes.getFirst());
+        var last = run.end(writes.getLast());
+        var which =
+                writes.size() == 1
+                        ? "the missing write was"
+                        : "all " + Quantity.count(writes.size()) + " missing writes were";
+        return run.faults().stream()
+                .filter(InjectedFault::tookEffect)
+                .filter(it -> it.distance(first, first) == 0 && it.distance(last, last) == 0)
+                .map(it -> new Line(it.entry(), it.from(), "", which + " acknowledged during " + it));
+    }
+
+    private static Stream<Line> after(List<ClientCall> writes, Anomaly anomaly, ProgramRun run) {
         var crashes = new TreeMap<Integer, Trace.Entry>();
         for (var entry : run.trace().only(NodeCrashed.class, NodeWiped.class)) {
             if (entry.index() < anomaly.entry()) {
@@ -33,24 +62,17 @@ final class LostWrites {
             }
         }
         var groups = new TreeMap<Integer, List<ClientCall>>();
-        for (var call : run.calls()) {
-            if (missing.contains(call.begin())) {
-                call.end()
-                        .map(crashes::higherKey)
-                        .ifPresent(crash ->
-                                groups.computeIfAbsent(crash, _ -> new ArrayList<>()).add(call));
-            }
+        for (var write : writes) {
+            write.end()
+                    .map(crashes::higherKey)
+                    .ifPresent(crash ->
+                            groups.computeIfAbsent(crash, _ -> new ArrayList<>()).add(write));
         }
-        var lines =
-                groups.entrySet().stream()
-                        .limit(CRASHES)
-                        .map(group -> line(crashes.get(group.getKey()), group.getValue(), run))
-                        .toList();
-        return new Lines(lines, groups.size() - lines.size());
+        return groups.entrySet().stream()
+                .map(group -> line(crashes.get(group.getKey()), group.getValue(), run));
     }
 
     private static Line line(Trace.Entry crash, List<ClientCall> writes, ProgramRun run) {
-        writes.sort(Comparator.comparing(run::end));
         var first = writes.getFirst();
         var last = writes.getLast();
         var what =

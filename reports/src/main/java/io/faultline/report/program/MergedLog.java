@@ -133,7 +133,7 @@ final class MergedLog {
     }
 
     static String describe(ConnectionFailed failed) {
-        return "connection to %s (port %s) %s"
+        return "connection with %s (port %s) %s"
                 .formatted(
                         failed.peer(),
                         failed.port(),

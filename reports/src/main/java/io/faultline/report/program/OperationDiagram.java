@@ -3,7 +3,6 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.report.html.Html;
 import io.faultline.report.invariant.history.ClientCall.Status;
-import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Operation;
 
 import java.util.ArrayList;
@@ -12,11 +11,10 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// Draws the operations of a witness as intervals, with the faults that began among them. The axis
+/// Draws the operations of a witness as intervals, with the faults among them. The axis
 /// shows the order of events, not their distance, because that is what linearizability depends on.
 final class OperationDiagram {
 
-    private static final int FAULTS = 3;
     private static final int COLUMNS = 24;
 
     private record Row(SimTime from, SimTime to, String who, String text, String ink) {}
@@ -26,14 +24,9 @@ final class OperationDiagram {
 
     OperationDiagram(Evidence evidence) {
         evidence.operations().forEach(operation -> add(row(operation)));
-        if (!rows.isEmpty()) {
-            var faults = new Nearest<Line>(evidence.focus(), FAULTS);
-            evidence.faults().lines().stream()
-                    .filter(fault -> !fault.time().isBefore(instants.first()))
-                    .filter(fault -> !fault.time().isAfter(instants.last()))
-                    .forEach(fault -> faults.add(fault.time(), fault));
-            faults.inOrder()
-                    .forEach(it -> add(new Row(it.time(), it.time(), "", it.text(), "f-fault")));
+        for (var fault : evidence.concurrentFaults()) {
+            var text = fault.text() + ", until " + Text.time(fault.to());
+            add(new Row(fault.from(), fault.to(), "", text, "f-fault"));
         }
         rows.sort(Comparator.comparing(Row::from));
     }

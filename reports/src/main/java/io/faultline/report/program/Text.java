@@ -6,6 +6,7 @@ import io.faultline.report.text.Quantity;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.regex.Pattern;
 
 /// Formats times, and shortens program output, which may be megabytes per line.
 final class Text {
@@ -14,6 +15,7 @@ final class Text {
     static final int LINE = 320;
 
     private static final int NAMED = 6;
+    private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*+");
 
     private Text() {}
 
@@ -35,11 +37,17 @@ final class Text {
         if (text.length() <= LINE) {
             return Printable.of(text);
         }
-        int from = position < LINE * 3 / 4 ? 0 : boundary(text, position - LINE / 4);
-        int to = boundary(text, Math.min(text.length(), from + LINE));
+        int length = position < LINE / 2 ? LINE : LINE / 2;
+        int from = position < LINE / 2 ? 0 : boundary(text, position - LINE / 8);
+        int to = boundary(text, Math.min(text.length(), from + length));
         return (from > 0 ? "…" : "")
                 + Printable.of(text.substring(from, to))
                 + (to < text.length() ? "…" : "");
+    }
+
+    /// The same text for all lines that differ only in their numbers.
+    static String withoutNumbers(String line) {
+        return NUMBER.matcher(line).replaceAll("0");
     }
 
     private static int boundary(String text, int index) {

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// Summarises the warnings and errors in a period. Lines of one host that differ only in their
 /// numbers count as one.
@@ -17,7 +16,6 @@ final class Warnings {
 
     private static final int SHOWN = 15;
     private static final int DISTINCT = 10_000;
-    private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*+");
 
     /// @param line the member that is closest to the focus
     private record Group(LogLine line, int count) {}
@@ -38,7 +36,7 @@ final class Warnings {
         if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
         }
-        var key = List.of(line.host(), NUMBER.matcher(Text.line(line.text())).replaceAll("0"));
+        var key = List.of(line.host(), Text.withoutNumbers(Text.line(line.text())));
         if (groups.size() < DISTINCT || groups.containsKey(key)) {
             groups.merge(key, new Group(line, 1), this::merge);
         } else {
@@ -55,9 +53,13 @@ final class Warnings {
         return Math.abs(group.line().time().nanos() - focus.nanos());
     }
 
-    Lines lines() {
+    /// @param shown lines that appear elsewhere, and are left out here
+    Lines lines(Lines shown) {
+        var entries = shown.lines().stream().map(Line::entry).toList();
         var nearest = new Nearest<Group>(focus, SHOWN);
-        groups.values().forEach(group -> nearest.add(group.line().time(), group));
+        groups.values().stream()
+.filter(group -> group.count() > 1 || !entries.contains(group.line().entry()))
+.forEach(group -> nearest.add(group.line().time(), group));
         return new Lines(
                 nearest.inOrder().stream()
                         .map(Warnings::line)

@@ -20,7 +20,7 @@
   let visible = lines, current = null, scrolledTo = 0;
 
   function drawAxis() {
-    const least = (to - from) / Math.max(2, axis.clientWidth / 90);
+    const least = (to - from) / Math.max(2, axis.clientWidth / 65);
     const decade = 10 ** Math.floor(Math.log10(least));
     const step = [1, 2, 5, 10].map(factor => factor * decade).find(it => it >= least);
     const digits = Math.max(0, -Math.floor(Math.log10(step) + 1e-9));
@@ -32,6 +32,19 @@
         addToAxis("line", { class: "s-muted", x1: x, x2: x, y1: 4, y2: 18 });
         addToAxis("text", { class: "f-muted", x, dx: 3, y: 13 }).textContent = label;
       }
+    }
+  }
+
+  // Keeps each label in the visible part of its bar, and hides it if it does not fit.
+  function drawLabels() {
+    const pixels = axis.clientWidth / (to - from);
+    for (const box of all(".zoom > svg")) {
+      const start = parseFloat(box.getAttribute("x")) / 100 * end;
+      const stop = start + parseFloat(box.getAttribute("width")) / 100 * end;
+      const room = (Math.min(stop, to) - Math.max(start, from)) * pixels;
+      const label = box.firstChild;
+      label.setAttribute("x", Math.max(0, from - start) * pixels + 5);
+      label.style.display = room < 6.5 * label.textContent.length + 6 ? "none" : "";
     }
   }
 
@@ -67,6 +80,7 @@
     }
     cursor = Math.min(to, Math.max(from, cursor));
     drawAxis();
+    drawLabels();
     filter();
   }
 
@@ -155,7 +169,7 @@
   byId("later").addEventListener("click", () => pan(0.5));
   byId("whole").addEventListener("click", () => zoom(0, end));
   ["host", "level", "text"].forEach(id => byId(id).addEventListener("input", filter));
-  addEventListener("resize", () => { drawAxis(); drawCursor(); });
+  addEventListener("resize", () => { drawAxis(); drawLabels(); drawCursor(); });
 
   for (const link of all(".evidence time a")) {
     link.addEventListener("click", event => {

@@ -2,6 +2,8 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +30,8 @@ class ExplainProgramsTest {
         return directory.resolve(name).toString();
     }
 
-    @Test
-    void itReadsTheStoredEvidenceAndRerunsOnlyOnRequest() throws IOException {
+    @BeforeEach
+    void writeProgram() throws IOException {
         Files.writeString(directory.resolve("tickets.yaml"), SCENARIO);
         Files.writeString(
                 directory.resolve("Office.java"),
@@ -41,6 +43,10 @@ class ExplainProgramsTest {
                     }
                 }
                 """);
+    }
+
+    @Test
+    void itReadsTheStoredEvidenceWithoutARerun() throws IOException {
         var run = Cli.run("run", at("tickets.yaml"), "--out", at("run"));
         assertThat(run.out()).contains("office printed \"sold seat-12\" at 2.000s");
 
@@ -58,8 +64,16 @@ class ExplainProgramsTest {
         var result = directory.resolve("run/result.json");
         Files.writeString(result, Files.readString(result).replace("sold seat", "kept seat"));
         assertThat(Cli.run("explain", at("run"), "--out", at("why")).out()).contains("kept seat");
-        assertThat(Cli.run("explain", at("run"), "--counterfactual", "--out", at("why")).out())
-                .contains("Causes and effects", "sold seat")
-                .doesNotContain("kept seat");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aScenarioFileGetsCounterfactualsOnlyOnRequest() {
+        assertThat(Cli.run("explain", at("tickets.yaml"), "--out", at("why")).out())
+                .contains("Witness")
+                .doesNotContain("Causes and effects");
+        assertThat(Cli.run("explain", at("tickets.yaml"), "--counterfactual", "--out", at("why")).out())
+                .contains("Causes and effects");
     }
 }

@@ -1,0 +1,49 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.program.LogLine.Source;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Collects the output that mentions a value. Once the failure has been detected, clients tend to
+/// repeat it, so from then on similar lines of a host are only counted.
+final class MentioningLines {
+
+    private static final int SHOWN = 50;
+
+    private final Mentions mentions;
+    private final SimTime detection;
+    private final Nearest<Line> kept;
+    private final Set<List<String>> seen = new HashSet<>(); // looked up, never iterated
+    private int repeated;
+
+    MentioningLines(Mentions mentions, SimTime focus, SimTime detection) {
+        this.mentions = mentions;
+        this.detection = detection;
+        kept = new Nearest<>(focus, SHOWN);
+    }
+
+    void read(LogLine line) {
+        if (line.source() != Source.EVENT) {
+            mentions.in(line.text()).ifPresent(position -> add(line.excerpt(position)));
+        }
+    }
+
+    private void add(Line line) {
+        if (line.time().isBefore(detection)
+                || seen.size() < SHOWN
+                        && seen.add(List.of(line.host(), Text.withoutNumbers(line.text())))) {
+            kept.add(line.time(), line);
+        } else {
+            repeated++;
+        }
+    }
+
+    Lines lines() {
+        return new Lines(kept.inOrder(), kept.omitted() + repeated);
+    }
+}
