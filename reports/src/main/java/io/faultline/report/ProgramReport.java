@@ -34,7 +34,8 @@ final class ProgramReport {
         HtmlReport.next(result, below);
         HtmlReport.facts(result, below);
         var middle = Html.part();
-        ProgramHtml.write(run, result.verdict(), CONTENT_BYTES - bytes(above) - bytes(below), middle);
+        ProgramHtml.write(
+                run, result.verdict(), CONTENT_BYTES - bytes(above) - bytes(below), middle);
         var content = above.toString() + middle + below;
         // The marks of the timeline grow by their fill attributes.
         long room = CONTENT_BYTES - bytes(content) * 5L / 4;

@@ -97,7 +97,8 @@ class EvidenceTest {
         var evidence = evidence(trace.checked(DURABLE));
 
         assertThat(texts(evidence.losses()))
-                .containsExactly("the missing write was acknowledged during fault 0: slow-disk of a");
+                .containsExactly(
+                        "the missing write was acknowledged during fault 0: slow-disk of a");
         assertThat(evidence.concurrentFaults())
                 .extracting(Evidence.Fault::text)
                 .containsExactly("fault 0: slow-disk of a");

@@ -51,7 +51,11 @@ class ProgramReportTest {
                         .at(5000, "b", new NodeResumed(B))
                         .fault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
                         .fault(7000, "network-split", "")
-                        .with(new Parting(TraceBuilder.time(7000), sides, List.of(new Parting.Way(0, 1))))
+                        .with(
+                                new Parting(
+                                        TraceBuilder.time(7000),
+                                        sides,
+                                        List.of(new Parting.Way(0, 1))))
                         .print(8000, "a", "call 1: write x 1")
                         .at(8500, "network of a", new ConnectionFailed(A, B, 80, Failure.RESET))
                         .print(9000, "a", "call 1 has no answer");

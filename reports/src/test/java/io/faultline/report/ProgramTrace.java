@@ -49,7 +49,8 @@ final class ProgramTrace {
         int cause = Trace.NO_CAUSE;
         for (var what : observations) {
             int index = entries.trace().size();
-            entries.add(new Trace.Entry(index, TraceBuilder.time(millis), actor, what, cause), what);
+            entries.add(
+                    new Trace.Entry(index, TraceBuilder.time(millis), actor, what, cause), what);
             cause = index;
         }
         return this;
@@ -105,7 +106,9 @@ final class ProgramTrace {
     ProgramTrace checked(String check) {
         var trace = entries.trace();
         var outcome =
-                check.equals("linearizable") ? Linearizability.check(trace) : Durability.check(trace);
+                check.equals("linearizable")
+                        ? Linearizability.check(trace)
+                        : Durability.check(trace);
         outcome.anomalies().stream()
                 .findFirst()
                 .ifPresent(it -> violates(check, it.sentence(), OptionalInt.of(it.entry())));

@@ -14,7 +14,11 @@ import java.util.OptionalInt;
 /// @param settled from when on nothing could have changed that; nothing if anything might
 /// @param witness the trace index of the first line that a program printed too often
 public record Finding(
-        boolean held, String expected, String text, Optional<SimTime> settled, OptionalInt witness) {
+        boolean held,
+        String expected,
+        String text,
+        Optional<SimTime> settled,
+        OptionalInt witness) {
 
     /// A result that no single line decided.
     public Finding(boolean held, String expected, String text, Optional<SimTime> settled) {

@@ -36,7 +36,9 @@ final class ClientLanes {
         var clients = new ClientLanes(run);
         var lanes = new ArrayList<Lane>();
         run.calls().stream()
-                .collect(Collectors.groupingBy(ClientCall::client, TreeMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(
+                                ClientCall::client, TreeMap::new, Collectors.toList()))
                 .forEach((client, calls) -> lanes.add(clients.operations(client, calls)));
         lanes.add(clients.throughput());
         lanes.add(clients.latency());
@@ -86,7 +88,8 @@ final class ClientLanes {
     private String outcome(ClientCall call) {
         var from = run.time(call.begin());
         return "at %s, %s, %s"
-                .formatted(Text.time(from), label(call.status()), Text.between(from, run.end(call)));
+                .formatted(
+                        Text.time(from), label(call.status()), Text.between(from, run.end(call)));
     }
 
     /// Successful operations per second, counted at their response.
@@ -147,7 +150,8 @@ final class ClientLanes {
                 .forEach(decade ->
                         lane.gridLine(
                                 y(decade, low, high),
-                                Quantity.time(Math.round(Math.pow(10, decade))).replace(".000", "")));
+                                Quantity.time(Math.round(Math.pow(10, decade)))
+                                        .replace(".000", "")));
         for (var call : finished) {
             var from = run.time(call.begin());
             lane.add(

@@ -48,12 +48,7 @@ public record Evidence(
     /// @param to the end of the run if the operation was still pending
     /// @param witness whether its response failed the check
     public record Operation(
-            String client,
-            String text,
-            SimTime from,
-            SimTime to,
-            Status status,
-            boolean witness) {}
+            String client, String text, SimTime from, SimTime to, Status status, boolean witness) {}
 
     /// @param to the end of the run if the fault never ended
     public record Fault(String text, SimTime from, SimTime to) {}

@@ -57,7 +57,10 @@ final class HostLanes {
     }
 
     private static Lane lane(String name, List<Mark> marks) {
-        var lane = new Lane(name, marks.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR) + 2);
+        var lane =
+                new Lane(
+                        name,
+                        marks.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR) + 2);
         marks.forEach(lane::add);
         return lane;
     }
@@ -88,10 +91,12 @@ final class HostLanes {
     }
 
     private void add(String host, Mark mark) {
-        marks.computeIfPresent(host, (_, list) -> {
-            list.add(mark);
-            return list;
-        });
+        marks.computeIfPresent(
+                host,
+                (_, list) -> {
+                    list.add(mark);
+                    return list;
+                });
     }
 
     private void states() {
@@ -178,7 +183,8 @@ final class HostLanes {
                         current.put(host, new Period(entry.time(), played, "f-detecting"));
                     }
                 });
-        run.hosts().forEach(host -> draw(host, current.get(host), run.end(), tops.get(host), STRIP));
+        run.hosts()
+                .forEach(host -> draw(host, current.get(host), run.end(), tops.get(host), STRIP));
     }
 
     /// Faults that do not show in a host's state, and cuts of its links.
@@ -191,16 +197,26 @@ final class HostLanes {
             }
             for (var host : fault.hosts()) {
                 int y = tops.get(host);
-                add(host, bar(fault.from(), to, y, STRIP, "f-fault", fault.kind(), fault.toString()));
+                add(
+                        host,
+                        bar(fault.from(), to, y, STRIP, "f-fault", fault.kind(), fault.toString()));
             }
         }
         var below = nextStrips();
         for (var cut : Cut.in(run)) {
-            var label = "cannot reach " + Text.list(cut.peers());
+            var peers = Text.list(cut.peers());
+            var label = "cut from " + peers;
             int y = below.get(cut.host());
             add(
                     cut.host(),
-                    bar(cut.from(), cut.to(), y, STRIP, "f-fault", label, cut.host() + " " + label));
+                    bar(
+                            cut.from(),
+                            cut.to(),
+                            y,
+                            STRIP,
+                            "f-fault",
+                            label,
+                            cut.host() + " cannot reach " + peers));
         }
     }
 

@@ -62,8 +62,7 @@ final class InjectedFault {
                         NodePaused.class,
                         NodeWiped.class)) {
             switch (entry.what()) {
-                case FaultInjected it ->
-                        faults.put(Strike.of(it), new InjectedFault(it, entry));
+                case FaultInjected it -> faults.put(Strike.of(it), new InjectedFault(it, entry));
                 case FaultHealed it ->
                         Optional.ofNullable(faults.get(Strike.of(it)))
                                 .ifPresent(fault -> fault.to = Optional.of(entry.time()));
@@ -168,7 +167,9 @@ final class InjectedFault {
     }
 
     String name() {
-        return "fault " + fault.fault() + (fault.occurrence() == 1 ? "" : " #" + fault.occurrence());
+        return "fault "
+                + fault.fault()
+                + (fault.occurrence() == 1 ? "" : " #" + fault.occurrence());
     }
 
     /// For example `fault 0 #2: crash of server`.

@@ -147,7 +147,9 @@ final class Lane {
     }
 
     static String percent(double fraction) {
-        return BigDecimal.valueOf(Math.round(fraction * 1e7), 5).stripTrailingZeros().toPlainString()
+        return BigDecimal.valueOf(Math.round(fraction * 1e7), 5)
+                        .stripTrailingZeros()
+                        .toPlainString()
                 + "%";
     }
 }

@@ -34,8 +34,7 @@ final class LostWrites {
                         .sorted(Comparator.comparing(run::end))
                         .toList();
         var lines = Stream.concat(during(writes, run), after(writes, anomaly, run)).toList();
-        return new Lines(
-                lines.stream().limit(SHOWN).toList(), Math.max(0, lines.size() - SHOWN));
+        return new Lines(lines.stream().limit(SHOWN).toList(), Math.max(0, lines.size() - SHOWN));
     }
 
     private static Stream<Line> during(List<ClientCall> writes, ProgramRun run) {
@@ -51,7 +50,8 @@ final class LostWrites {
         return run.faults().stream()
                 .filter(InjectedFault::tookEffect)
                 .filter(it -> it.distance(first, first) == 0 && it.distance(last, last) == 0)
-                .map(it -> new Line(it.entry(), it.from(), "", which + " acknowledged during " + it));
+                .map(it ->
+                        new Line(it.entry(), it.from(), "", which + " acknowledged during " + it));
     }
 
     private static Stream<Line> after(List<ClientCall> writes, Anomaly anomaly, ProgramRun run) {

@@ -91,7 +91,9 @@ final class MergedLog {
                         || line.startsWith("Caused by: ")
                         || line.startsWith(" ") && line.stripLeading().startsWith("at ");
         var level =
-                continues ? levels.getOrDefault(host, Level.INFO) : Level.of(line).orElse(Level.INFO);
+                continues
+                        ? levels.getOrDefault(host, Level.INFO)
+                        : Level.of(line).orElse(Level.INFO);
         levels.put(host, level);
         return new LogLine(
                 entry.index(),

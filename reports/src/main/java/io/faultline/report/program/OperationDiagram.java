@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// Draws the operations of a witness as intervals, with the faults among them. The axis
-/// shows the order of events, not their distance, because that is what linearizability depends on.
+/// Draws the operations of a witness as intervals, with the faults among them. The axis shows the
+/// order of events, not their distance, because that is what linearizability depends on.
 final class OperationDiagram {
 
     private static final int COLUMNS = 24;

@@ -32,7 +32,8 @@ final class TimelineHtml {
 
     void write() {
         html.write(
-                "<div class=\"card\" id=\"lanes\" data-end=\"%s\"", Axis.seconds(run.end().nanos()));
+                "<div class=\"card\" id=\"lanes\" data-end=\"%s\"",
+                Axis.seconds(run.end().nanos()));
         evidence.stream()
                 .limit(1)
                 .forEach(it -> html.write(" data-focus=\"%s\"", Axis.seconds(it.focus().nanos())));

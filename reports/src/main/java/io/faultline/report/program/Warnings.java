@@ -58,8 +58,8 @@ final class Warnings {
         var entries = shown.lines().stream().map(Line::entry).toList();
         var nearest = new Nearest<Group>(focus, SHOWN);
         groups.values().stream()
-.filter(group -> group.count() > 1 || !entries.contains(group.line().entry()))
-.forEach(group -> nearest.add(group.line().time(), group));
+                .filter(group -> group.count() > 1 || !entries.contains(group.line().entry()))
+                .forEach(group -> nearest.add(group.line().time(), group));
         return new Lines(
                 nearest.inOrder().stream()
                         .map(Warnings::line)
@@ -71,7 +71,9 @@ final class Warnings {
     private static Line line(Group group) {
         var line = group.line();
         var similar =
-                group.count() == 1 ? "" : " (and " + Quantity.count(group.count() - 1) + " similar)";
+                group.count() == 1
+                        ? ""
+                        : " (and " + Quantity.count(group.count() - 1) + " similar)";
         return new Line(line.entry(), line.time(), line.host(), Text.line(line.text()) + similar);
     }
 }

@@ -36,6 +36,7 @@
   }
 
   // Keeps each label in the visible part of its bar, and hides it if it does not fit.
+  // The label of a fault can shrink to its first word.
   function drawLabels() {
     const pixels = axis.clientWidth / (to - from);
     for (const box of all(".zoom > svg")) {
@@ -44,7 +45,10 @@
       const room = (Math.min(stop, to) - Math.max(start, from)) * pixels;
       const label = box.firstChild;
       label.setAttribute("x", Math.max(0, from - start) * pixels + 5);
-      label.style.display = room < 6.5 * label.textContent.length + 6 ? "none" : "";
+      const full = label.dataset.full ??= label.textContent;
+      const isFault = box.previousSibling.classList.contains("f-fault");
+      const forms = isFault ? [full, full.split(" ")[0]] : [full];
+      label.textContent = forms.find(text => 6.5 * text.length + 6 <= room) ?? "";
     }
   }
 

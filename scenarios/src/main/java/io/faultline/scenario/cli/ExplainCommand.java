@@ -38,9 +38,9 @@ import java.util.function.BooleanSupplier;
                 + " and the point of no return. SCENARIO may also be the results directory of a run"
                 + " or search, or a result.json.",
             "For programs, it shows the witness, the log lines that mention its value, and the"
-                + " faults and warnings before it, from the stored result if there is one. It reruns"
-                + " them with changes only if --counterfactual, --no-return or an option of these"
-                + " analyses is given.",
+                + " faults and warnings before it, from the stored result if there is one. It"
+                + " reruns them with changes only if --counterfactual, --no-return or an option of"
+                + " these analyses is given.",
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
                     + " if it diverges from the recorded run."
         },
@@ -51,7 +51,13 @@ final class ExplainCommand implements Callable<Integer> {
 
     /// The options that request analyses with further runs.
     private static final List<String> ANALYSES =
-            List.of("--counterfactual", "--no-return", "--window", "--pairs", "--rolls", "--budget");
+            List.of(
+                    "--counterfactual",
+                    "--no-return",
+                    "--window",
+                    "--pairs",
+                    "--rolls",
+                    "--budget");
 
     @Mixin private RunSource source;
     @Mixin private Jobs jobs;
@@ -60,8 +66,8 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--counterfactual",
             description =
-                    "Analyses only causes and effects. For a model, both analyses run unless exactly"
-                            + " one of --counterfactual and --no-return is given.")
+                    "Analyses only causes and effects. For a model, both analyses run unless"
+                            + " exactly one of --counterfactual and --no-return is given.")
     private boolean counterfactual;
 
     @Option(names = "--no-return", description = "Finds only the point of no return.")
@@ -107,7 +113,9 @@ final class ExplainCommand implements Callable<Integer> {
             names = "--lines",
             paramLabel = "N",
             defaultValue = "25",
-            description = "The maximum number of lines in the causal chain, or in each list for programs. Default: 25.")
+            description =
+                    "The maximum number of lines in the causal chain, or in each list for programs."
+                            + " Default: 25.")
     private int lines;
 
     @Option(
@@ -147,7 +155,8 @@ final class ExplainCommand implements Callable<Integer> {
                     "faultline: nothing to explain: no violation in %s".formatted(meant.command()));
             return Exit.NOTHING;
         }
-        var evidence = analyses ? Optional.<ProgramExplanation>empty() : ProgramExplanation.of(result);
+        var evidence =
+                analyses ? Optional.<ProgramExplanation>empty() : ProgramExplanation.of(result);
         if (evidence.isPresent()) {
             return explain(meant, evidence.get());
         }
@@ -171,11 +180,14 @@ final class ExplainCommand implements Callable<Integer> {
         Results.prepare(results);
         WholeFile.write(results.resolve("explain.txt"), text);
         WholeFile.write(results.resolve("explain.json"), data);
-        var page = WholeFile.write(results.resolve("explain.html"), explanation.html(meant.command()));
+        var page =
+                WholeFile.write(results.resolve("explain.html"), explanation.html(meant.command()));
         Files.deleteIfExists(results.resolve("cascade.dot")); // of an earlier explanation
         Results.list(results, spec.commandLine().getErr());
         print(json ? data : Launcher.reproducing(Path.of(""), text), page);
-        progress.hint("To find which faults are necessary, add --counterfactual; it reruns the programs.");
+        progress.hint(
+                "To find which faults are necessary, add --counterfactual; it reruns the"
+                        + " programs.");
         return Exit.OK;
     }
 

@@ -109,8 +109,8 @@ final class RunSource {
         }
         var scenario = source.read(run.source(), Map.of()).withSeed(run.seed());
         var changes = changes(run, scenario);
-        changes.ifPresent(it ->
-                        err.println("faultline: these results come from a different build: " + it));
+        changes.ifPresent(
+                it -> err.println("faultline: these results come from a different build: " + it));
         return new Meant(
                 scenario,
                 Optional.of(run).filter(_ -> !source.isChanged()),

@@ -64,7 +64,9 @@ public record ProgramExplanation(
         text.addAll(EvidenceText.lines(first, limit));
         if (evidence.size() > 1) {
             text.addAll(List.of("", Quantity.count(evidence.size() - 1, "other failed check")));
-            evidence.stream().skip(1).forEach(it -> text.add("  " + it.check() + ": " + it.finding()));
+            evidence.stream()
+                    .skip(1)
+                    .forEach(it -> text.add("  " + it.check() + ": " + it.finding()));
         }
         text.addAll(List.of("", "reproduce: " + replay));
         return String.join("\n", text) + "\n";
@@ -94,10 +96,11 @@ public record ProgramExplanation(
                 Optional.empty(),
                 html -> {
                     html.write(
-                            "<header class=\"banner violated\">\n<div class=\"mark\""
-                                + " aria-hidden=\"true\">?</div><div><p class=\"kicker\">Faultline"
-                                + " · explanation</p>\n<h1><span class=\"word\">Why</span> %s"
-                                + " failed</h1>\n<p>Seed %s</p></div></header>\n",
+                            "<header class=\"banner violated\">\n"
+                                    + "<div class=\"mark\" aria-hidden=\"true\">?</div><div><p"
+                                    + " class=\"kicker\">Faultline · explanation</p>\n"
+                                    + "<h1><span class=\"word\">Why</span> %s failed</h1>\n"
+                                    + "<p>Seed %s</p></div></header>\n",
                             scenario, seed);
                     EvidenceHtml.write(evidence, html);
                     html.write(

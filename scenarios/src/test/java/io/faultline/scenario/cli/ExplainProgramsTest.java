@@ -73,7 +73,14 @@ class ExplainProgramsTest {
         assertThat(Cli.run("explain", at("tickets.yaml"), "--out", at("why")).out())
                 .contains("Witness")
                 .doesNotContain("Causes and effects");
-        assertThat(Cli.run("explain", at("tickets.yaml"), "--counterfactual", "--out", at("why")).out())
+        assertThat(
+                        Cli.run(
+                                        "explain",
+                                        at("tickets.yaml"),
+                                        "--counterfactual",
+                                        "--out",
+                                        at("why"))
+                                .out())
                 .contains("Causes and effects");
     }
 }

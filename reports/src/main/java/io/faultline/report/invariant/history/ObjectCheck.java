@@ -112,7 +112,9 @@ final class ObjectCheck {
 
     private static Anomaly explained(Call read, Call write, String reason) {
         return Anomaly.of(
-                read, List.of(write), Anomaly.unordered(read, List.of(write)).sentence() + ": " + reason);
+                read,
+                List.of(write),
+                Anomaly.unordered(read, List.of(write)).sentence() + ": " + reason);
     }
 
     /// @param reported the same calls as the clients reported them
