@@ -1,10 +1,12 @@
 package io.faultline.report;
 
+import io.faultline.model.Changed;
 import io.faultline.report.chart.Timeline;
 import io.faultline.report.html.Html;
 import io.faultline.report.program.ProgramHtml;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Verdict;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,13 +19,15 @@ final class ProgramReport {
     private static final int CONTENT_BYTES = 4_700_000;
 
     private static final int STACK_BYTES = 300_000;
+    private static final int SENTENCE = 1_000;
 
     /// A longer trace has no room for the data that `compare` reads.
     private static final int COMPARABLE_ENTRIES = 200_000;
 
     private ProgramReport() {}
 
-    static String page(String title, Result result, ProgramRun run) {
+    static String page(String title, Result whole, ProgramRun run) {
+        var result = withShortSentences(whole);
         var above = Html.part();
         HtmlReport.banner(result, above);
         var below = Html.part();
@@ -48,6 +52,25 @@ final class ProgramReport {
                         .map(Timeline::data)
                         .filter(data -> bytes(data) <= room),
                 html -> html.raw(content));
+    }
+
+    /// A sentence may quote the message of an exception, which has any length.
+    private static Result withShortSentences(Result result) {
+        var checks =
+                result.verdict().judgements().stream()
+                        .map(it -> Changed.in(it, "finding", shortened(it.finding())))
+                        .toList();
+        var found =
+                result.found().stream()
+                        .map(it -> Changed.in(it, "sentence", shortened(it.sentence())))
+                        .toList();
+        return Changed.in(result, "verdict", new Verdict(checks), "found", found);
+    }
+
+    private static String shortened(String sentence) {
+        return sentence.codePointCount(0, sentence.length()) <= SENTENCE
+                ? sentence
+                : sentence.substring(0, sentence.offsetByCodePoints(0, SENTENCE)) + "…";
     }
 
     private static void threadFailures(Result result, Html html) {

@@ -9,6 +9,7 @@ import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeResumed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.report.html.SharedClock;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// The HTML report of a run of programs.
 class ProgramReportTest {
@@ -115,6 +117,19 @@ class ProgramReportTest {
         assertThat(Files.readString(file))
                 .contains("<b>b</b><span>INFO stored <mark>order-1</mark>.", "Omitted: ")
                 .contains("of more than 320 characters", "marks of the same kind are merged");
+    }
+
+    @Test
+    void aHugeExceptionMessageIsShortened() throws IOException {
+        var message = "\"".repeat(900_000);
+        var trace =
+                new ProgramTrace("a")
+                        .at(1, "a", new UncaughtException("main", message, "\tat A.main(A.java:1)"))
+                        .violates("never uncaught-exception", message, OptionalInt.of(1));
+
+        assertThat(report(trace))
+                .hasSizeLessThan(5_000_000)
+                .contains("at A.main(A.java:1)", "Omitted: 1 stack trace");
     }
 
     @Test
