@@ -2,8 +2,11 @@ package io.faultline.report.program;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The severity of a log line. Programs use any log format, so it is inferred from the text.
 enum Level {
@@ -15,7 +18,11 @@ enum Level {
     /// The level is expected within this many characters.
     private static final int HEAD = 160;
 
-    private static final List<Level> ALL = List.of(values());
+    private static final Map<String, Level> BY_NAME =
+            Stream.of(values())
+                    .flatMap(level -> level.names.stream().map(name -> Map.entry(name, level)))
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
     private static final Pattern FIELD = Pattern.compile("level\"?[=:] ?\"?([a-z]+)");
     private static final Pattern EXCEPTION =
             Pattern.compile("[a-z]\\.[A-Z][\\w$]*(?:Exception|Error)\\b|^Exception in thread");
@@ -35,23 +42,22 @@ enum Level {
     }
 
     private static Optional<Level> named(String head) {
-        Level level = null;
-        int first = head.length();
-        for (var candidate : ALL) {
-            for (var name : candidate.names) {
-                int at = head.indexOf(name);
-                if (at >= 0 && at < first && isWord(head, at, at + name.length())) {
-                    first = at;
-                    level = candidate;
+        int start = 0;
+        for (int i = 0; i <= head.length(); i++) {
+            if (i == head.length() || !isWordPart(head.charAt(i))) {
+                boolean isCandidate = i > start && Character.isUpperCase(head.charAt(i - 1));
+                var level = isCandidate ? BY_NAME.get(head.substring(start, i)) : null;
+                if (level != null) {
+                    return Optional.of(level);
                 }
+                start = i + 1;
             }
         }
-        return Optional.ofNullable(level);
+        return Optional.empty();
     }
 
-    private static boolean isWord(String text, int from, int to) {
-        return (from == 0 || !Character.isJavaIdentifierPart(text.charAt(from - 1)))
-                && (to == text.length() || !Character.isJavaIdentifierPart(text.charAt(to)));
+    private static boolean isWordPart(char c) {
+        return c == '_' || Character.isLetterOrDigit(c);
     }
 
     /// As in `level=warn` or `"level":"warn"`.
