@@ -35,7 +35,9 @@ public final class ThreadStacks {
         }
 
         List<Object> monitorsAt(int depth) {
-            return taken.ownedMonitorsAt(depth).filter(it -> it != null && it != blocker()).toList();
+            return taken.ownedMonitorsAt(depth)
+                    .filter(it -> it != null && it != blocker())
+                    .toList();
         }
 
         boolean owns(Object monitor) {

@@ -93,7 +93,8 @@ final class DebugOptions {
     private void check(Scenario scenario) {
         if (!debug && at != null) {
             throw new Misuse(
-                    "--at must be used with --debug; use --dump-at for stacks, or --from for events");
+                    "--at must be used with --debug; use --dump-at for stacks, or --from for"
+                            + " events");
         }
         if (!debug && port != null) {
             throw new Misuse("--debug-port must be used with --debug");

@@ -143,7 +143,8 @@ final class ReplayCommand implements Callable<Integer> {
         return Optional.of(digits);
     }
 
-    private void print(Replay replay, Optional<String> expected, boolean differs) throws IOException {
+    private void print(Replay replay, Optional<String> expected, boolean differs)
+            throws IOException {
         var run = replay.run();
         boolean onlyDumps = debug.hasDumps() && from == null && to == null;
         var lines = onlyDumps ? List.<Line>of() : lines(run.result().trace());
@@ -190,17 +191,21 @@ final class ReplayCommand implements Callable<Integer> {
     private String json(
             Replay replay, List<Line> lines, Optional<String> expected, boolean differs) {
         var result = replay.run().result();
-        var object = new JsonObject()
-                .with("scenario", result.scenario())
-                .with("seed", result.seed())
-                .with("seedText", Long.toString(result.seed()))
-                .with("fingerprint", result.fingerprint())
-                .with("expected", expected)
-                .with("same", expected.map(_ -> !differs))
-                .with("verdict", result.verdict().answer())
-                .with("exitCode", result.verdict().exitCode())
-                .with("log", lines.stream().map(ReplayCommand::json));
-        return (debug.hasDumps() ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::json)) : object).text();
+        var object =
+                new JsonObject()
+                        .with("scenario", result.scenario())
+                        .with("seed", result.seed())
+                        .with("seedText", Long.toString(result.seed()))
+                        .with("fingerprint", result.fingerprint())
+                        .with("expected", expected)
+                        .with("same", expected.map(_ -> !differs))
+                        .with("verdict", result.verdict().answer())
+                        .with("exitCode", result.verdict().exitCode())
+                        .with("log", lines.stream().map(ReplayCommand::json));
+        return (debug.hasDumps()
+                        ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::json))
+                        : object)
+                .text();
     }
 
     private static JsonObject json(Line line) {

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 /// started with `suspend=y`. When either connection closes, the agent resumes the JVM.
 public final class DebugServer implements AutoCloseable {
 
+    @SuppressWarnings("PMD.AvoidUsingHardCodedIP") // JDWP has no authentication.
     private static final String LOOPBACK = "127.0.0.1";
 
     /// The classes that steps skip: the patch inserts calls to them in every loop and system call.

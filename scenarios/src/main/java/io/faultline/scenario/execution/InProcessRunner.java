@@ -45,7 +45,8 @@ public final class InProcessRunner implements Runner {
         }
     }
 
-    private static SimulationOutput run(Scenario scenario, Run.Options options, Ready ready, Stops stops) {
+    private static SimulationOutput run(
+            Scenario scenario, Run.Options options, Ready ready, Stops stops) {
         var alteration = options.alteration();
         var simulation = ready.simulation;
         var memory = new MemoryWatch(simulation);
@@ -54,7 +55,9 @@ public final class InProcessRunner implements Runner {
         try {
             options.watcher().runs(Running.of(simulation));
             alteration.reroll().ifPresent(reroll -> reroll(simulation, reroll));
-            ended = AbortWatch.of(scenario).run(simulation, end -> stops.runUntil(end, simulation, ready.world));
+            ended =
+                    AbortWatch.of(scenario)
+                            .run(simulation, end -> stops.runUntil(end, simulation, ready.world));
         } catch (SimulationException broken) {
             failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
             ended =

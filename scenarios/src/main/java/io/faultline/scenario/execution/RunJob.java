@@ -60,11 +60,12 @@ record RunJob(
         var source = new Source("the scenario", scenario);
         var read = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
         return new InProcessRunner()
-                        .run(
-                                read,
-                                new Run.Options(replay, "")
-                                        .altered(alteration)
-                                        .on(agenda)
-                                        .watchedBy(watcher::accept), stops);
+                .run(
+                        read,
+                        new Run.Options(replay, "")
+                                .altered(alteration)
+                                .on(agenda)
+                                .watchedBy(watcher::accept),
+                        stops);
     }
 }

@@ -75,6 +75,9 @@ class DebuggerTest {
             }
             """;
 
+    @SuppressWarnings("PMD.AvoidUsingHardCodedIP") // The documented address.
+    private static final String LOOPBACK = "127.0.0.1";
+
     private static final int PAUSE_LINE = 20;
 
     private static final String SCENARIO =
@@ -130,7 +133,8 @@ class DebuggerTest {
         assertThat(cli.out())
                 .contains(", as recorded", "== one at 1.500s: up, 5 threads")
                 .contains("== two at 1.500s: down, 0 threads", "\"one/runnable\" RUNNABLE")
-                .contains("\"one/#3\" BLOCKED\n\t- waiting to lock <Rounds$Token> held by \"holder\"")
+                .contains(
+                        "\"one/#3\" BLOCKED\n\t- waiting to lock <Rounds$Token> held by \"holder\"")
                 .contains("(Rounds.java:10)\n\t- locked <Rounds$Token>")
                 .contains("\tat Rounds$Late.<clinit>(Rounds.java:5)")
                 .contains("\tat Rounds.main(Rounds.java:20)\n\n")
@@ -169,7 +173,7 @@ class DebuggerTest {
     @Tag("programs")
     void aPortCheckIsIgnoredAndTerminatingTheJvmInterruptsTheReplay() throws Exception {
         var replay = new DebuggedReplay();
-        new Socket("127.0.0.1", Integer.parseInt(replay.port.join())).close();
+        new Socket(LOOPBACK, Integer.parseInt(replay.port.join())).close();
         replay.attach().exit(1);
         assertThat(replay.finish().code()).isEqualTo(Exit.INTERRUPTED);
     }
@@ -181,7 +185,7 @@ class DebuggerTest {
         assertRejected("got 70000", results, "--debug", "--debug-port", "70000");
         assertRejected("end of the run, 6.000s; got 7.000s", results, "--dump-at", "7s");
         assertRejected("--debug requires programs", "three-regions", "--debug");
-        try (var taken = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+        try (var taken = new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK))) {
             var port = Integer.toString(taken.getLocalPort());
             assertRejected("choose another port", results, "--debug", "--debug-port", port);
         }
@@ -210,7 +214,8 @@ class DebuggerTest {
     }
 
     /// Returns the line at which the thread stops next.
-    private static String step(VirtualMachine vm, ThreadReference thread, int depth) throws Exception {
+    private static String step(VirtualMachine vm, ThreadReference thread, int depth)
+            throws Exception {
         var requests = vm.eventRequestManager();
         var request = requests.createStepRequest(thread, StepRequest.STEP_LINE, depth);
         List.of("java.*", "jdk.*", "sun.*").forEach(request::addClassExclusionFilter);
@@ -246,7 +251,8 @@ class DebuggerTest {
         private final CompletableFuture<Integer> code;
 
         DebuggedReplay(String... options) {
-            var arguments = new ArrayList<>(List.of("replay", results, "--debug", "--debug-port=0"));
+            var arguments =
+                    new ArrayList<>(List.of("replay", results, "--debug", "--debug-port=0"));
             arguments.addAll(List.of(options));
             code =
                     CompletableFuture.supplyAsync(
@@ -266,7 +272,7 @@ class DebuggerTest {
                             .findFirst()
                             .orElseThrow();
             var arguments = connector.defaultArguments();
-            arguments.get("hostname").setValue("127.0.0.1");
+            arguments.get("hostname").setValue(LOOPBACK);
             arguments.get("port").setValue(port.get());
             var vm = connector.attach(arguments);
             next(vm, VMStartEvent.class);
