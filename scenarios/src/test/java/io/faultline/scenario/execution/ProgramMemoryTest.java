@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.cli.Main;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,12 @@ class ProgramMemoryTest {
                 Thread.sleep(1);
             }
         }
+    }
+
+    /// Building the JDK patch needs more memory than these runs have.
+    @BeforeAll
+    static void cacheThePatch() {
+        ForkedRunner.options("Linux");
     }
 
     @Test
