@@ -132,7 +132,7 @@ class HtmlReportTest {
 
         assertThat(page(many))
                 .contains("700 events, 600 shown")
-                .contains("… 100 events omitted; see events.ndjson …");
+                .contains("… 100 events are omitted; see events.ndjson …");
         assertThat(page(RESULT)).doesNotContain(" shown<", "omitted; see events.ndjson …");
     }
 

@@ -124,7 +124,7 @@ class MuseumTest {
                                 "| [%s](%s.md) | %s | `%s` | %s |\n"
                                         .formatted(
                                                 exhibit.incident().title(),
-                                                exhibit.scenario(),
+                                                exhibit.name(),
                                                 exhibit.incident().system(),
                                                 exhibit.incident().verdict(),
                                                 exhibit.incident()
