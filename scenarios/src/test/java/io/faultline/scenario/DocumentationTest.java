@@ -89,7 +89,8 @@ class DocumentationTest {
         var example = test.replaceFirst("(?s).*// begin example\n", "");
         var code =
                 example.replaceFirst("(?s)\n *// end example.*", "").stripTrailing().stripIndent();
-        assertThat(Golden.read(MANUAL.resolve("guide/junit.md"))).contains("```java\n" + code + "\n```");
+        assertThat(Golden.read(MANUAL.resolve("guide/junit.md")))
+                .contains("```java\n" + code + "\n```");
     }
 
     @Test

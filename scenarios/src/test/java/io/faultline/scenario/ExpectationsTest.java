@@ -80,8 +80,7 @@ class ExpectationsTest {
                 "{ at: 600ms, round-broken: { missing: [P1] } }",
                 "expected round-broken {missing: [P1]} at 10.600s, but there was none; the closest"
                         + " match was round-broken {missing: [P1, P2]} at 10.600s");
-        assertFinding(
-                "{ paused: {} }", "expected paused, but the run has no 'paused' observation");
+        assertFinding("{ paused: {} }", "expected paused, but the run has no 'paused' observation");
     }
 
     @Test

@@ -1,2 +1,3 @@
-/// Stored results in the formats of other programs. docs/reference/files.md describes what is in them.
+/// Stored results in the formats of other programs. docs/reference/files.md describes what is in
+/// them.
 package io.faultline.scenario.export;

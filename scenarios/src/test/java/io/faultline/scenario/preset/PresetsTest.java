@@ -118,9 +118,8 @@ class PresetsTest {
                         "preset 'patroni' models only part of the system; it omits the 1 s to 1.5 s"
                             + " that a promoted replica needs before it accepts writes; the period"
                             + " of up to 300 s in which Patroni tries to restart PostgreSQL if only"
-                            + " PostgreSQL has failed;"
-                            + " the rule that only the lock holder accepts writes (here, every"
-                            + " member serves its clients)");
+                            + " PostgreSQL has failed; the rule that only the lock holder accepts"
+                            + " writes (here, every member serves its clients)");
     }
 
     @ParameterizedTest
