@@ -2,6 +2,7 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.Topology;
+import io.faultline.model.detector.Probe;
 import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.fault.ClockSkew;
 import io.faultline.model.fault.Role;
@@ -63,11 +64,17 @@ public record ClockStepTakenForSilence() implements Rule {
                                 Spans.about(detector.heartbeat()),
                                 detector.name(written, key),
                                 Spans.about(detector.tolerated(key))),
-                detector.tolerate(
-                        "suspect",
-                        longest.plus(Margins.gap(written.scenario(), detector.heartbeat()))),
+                detector.tolerate("suspect", longest.plus(margin(written, detector))),
                 detector.setting(written, key),
                 Setting.of(written, path));
+    }
+
+    /// The clock can step while a probe is in flight, so its response needs time as well.
+    private static Duration margin(Written written, Heartbeats detector) {
+        var gap = Margins.gap(written.scenario(), detector.heartbeat());
+        return detector.detector() instanceof Probe
+                ? gap.plus(Margins.roundTrip(written.scenario()))
+                : gap;
     }
 
     /// The last heartbeat may be a whole period old when the clock is set. If heartbeats and checks
