@@ -472,7 +472,7 @@ zookeeper-sessions:
   sources:
     - https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ExpiryQueue.java#L53
     - https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java#L1263
-  noticed: 12500ms
+  noticed: 13s
   documented: "the timeout that the client requests, limited to between 2 and 20 ticks and rounded up to a tick"
   decides:
     - what: "an idle client sends a ping after a third of its timeout, or after at most 10 s"

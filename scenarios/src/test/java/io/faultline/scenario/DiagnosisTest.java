@@ -415,7 +415,11 @@ class DiagnosisTest {
                                 "release",
                                 new Calls("pollLastEntry", "pollFirstEntry")),
                         Catalogue.load().find("failures/starved-recovery-fixed").text(),
-                        List.of("recovery-livelock{spinning}", "flapping", "standstill")),
+                        List.of(
+                                "recovery-livelock{spinning}",
+                                "flapping",
+                                "standstill",
+                                "permit-shortage")),
                 mutant(
                         new Mutation("Neighbours", "timedOut", new Skips("filter")),
                         EVERYBODY_STARTS_AT_ONCE,

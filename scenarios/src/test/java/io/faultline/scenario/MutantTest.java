@@ -354,7 +354,7 @@ class MutantTest {
                         "phases-in-order"),
                 mutant(
                         "a recovery does not start the node",
-                        new Mutation("Recovery", "finish", new Skips("restart")),
+                        new Mutation("PhaseWork", "complete", new Skips("restart")),
                         TWO_CRASH,
                         "complete-means-healthy",
                         "live-owners"),
@@ -369,7 +369,7 @@ class MutantTest {
                         new Mutation(
                                 "recovery.Attempts",
                                 "retryOrEscalate",
-                                new Swaps(Opcode.IF_ICMPGE, Opcode.IF_ICMPGT)),
+                                new Swaps(Opcode.IFGE, Opcode.IFGT)),
                         ATTEMPTS_FAIL,
                         "attempts-bounded",
                         "failed-attempts-followed-up"),

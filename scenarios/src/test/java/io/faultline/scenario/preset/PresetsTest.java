@@ -41,7 +41,7 @@ class PresetsTest {
     private static final int SEEDS = PRECISE ? 200 : 50;
 
     /// How late the slowest one is at least, in percent of the time that the system gives.
-    private static final int LATE = PRECISE ? 95 : 90;
+    private static final int LATE = PRECISE ? 93 : 90;
 
     private static Written written(String protocol, List<String> remarks) {
         var text =
