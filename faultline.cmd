@@ -5,12 +5,12 @@ rem The twin of the script "faultline"; the same variables: FAULTLINE_JAVA_HOME,
 setlocal DisableDelayedExpansion
 set "root=%~dp0"
 set "jar=%root%scenarios\target\faultline.jar"
-set "stored=%root%scenarios\target\faultline.aot"
+set "cache=%root%scenarios\target"
 set "log=%root%target\faultline-build.log"
 set "jdk="
 if exist "%root%faultline.jar" (
     set "jar=%root%faultline.jar"
-    set "stored=%LOCALAPPDATA%\faultline\faultline.aot"
+    set "cache=%LOCALAPPDATA%\faultline"
     if not exist "%LOCALAPPDATA%\faultline" mkdir "%LOCALAPPDATA%\faultline" 2>nul
 )
 
@@ -77,12 +77,14 @@ exit /b 78
 
 :start
 rem The classes that a run needs, loaded and linked, shorten the start. Some packages have them; otherwise Faultline
-rem stores them after its first run. The JVM ignores what was stored by another JVM or for other jars.
-set "store=-Dfaultline.cache=%stored%"
-if exist "%root%faultline.aot" (
-    set "stored=%root%faultline.aot"
-    set "store=-Dfaultline.cache="
-)
+rem stores them after its first run. The JVM ignores what was stored by another JVM. JDK 25.0.3 accepts the AOT cache of
+rem other jars and then runs their classes (JDK-8377932), so each build has its own cache, named by the jar's checksum.
+set "stored=%root%faultline.aot"
+set "store=-Dfaultline.cache="
+set "checksum="
+if not exist "%stored%" for /f "delims=" %%H in ('certutil -hashfile "%jar%" SHA1 2^>nul ^| findstr /v :') do set "checksum=%%H"
+if defined checksum set "stored=%cache%\faultline-%checksum%.aot"
+if defined checksum set "store=-Dfaultline.cache=%stored%"
 set "load="
 if exist "%stored%" set load="-XX:AOTCache=%stored%"
 

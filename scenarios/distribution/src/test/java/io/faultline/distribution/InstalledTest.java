@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -55,11 +56,14 @@ class InstalledTest {
     @Tag("slow")
     @Tag("commands")
     void itStoresOnceWhatMakesLaterRunsFasterAndMayBeMovedThen() throws Exception {
-        var stored = folder.resolve("cache/faultline/faultline.aot");
+        var stored = aotCache();
+        var earlier = Files.createFile(stored.resolveSibling("faultline-1.aot"));
+        environment.put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
         environment.remove("CI");
         output(folder, home.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
         processesAbout(stored).forEach(process -> process.onExit().join());
         assertThat(stored).isNotEmptyFile();
+        assertThat(earlier).doesNotExist();
         output(folder, home.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
         assertThat(processesAbout(stored)).isEmpty();
 
@@ -143,6 +147,28 @@ class InstalledTest {
         }
         environment.put("FAULTLINE_CLASSPATH", "my.jar");
         assertThat(javaArguments("search", "my.yaml")).doesNotContain(onlyNative);
+    }
+
+    /// The JVM itself would accept it, and run the classes of the earlier build.
+    @Test
+    void theAotCacheOfAnotherBuildIsNotLoaded() throws Exception {
+        var cache = Files.createFile(aotCache());
+        assertThat(javaArguments("version")).contains("-XX:AOTCache=" + cache);
+
+        try (var jar = FileSystems.newFileSystem(home.resolve("faultline.jar"))) {
+            Files.writeString(jar.getPath("io/faultline/scenario/cli/commit"), "0123456789ab");
+        }
+
+        assertThat(javaArguments("version")).noneMatch(it -> it.startsWith("-XX:AOTCache="));
+    }
+
+    private Path aotCache() throws Exception {
+        var option = "-Dfaultline.cache=";
+        return javaArguments("version").stream()
+                .filter(it -> it.startsWith(option))
+                .map(it -> Path.of(it.substring(option.length())))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// What the script hands to a Java that only prints its arguments.

@@ -18,8 +18,8 @@ import java.util.Optional;
 /// loaded and linked.
 ///
 /// Another process makes it, after the first run, so that no run waits for it. The script that
-/// starts this program says where it belongs, and hands it to the JVM, which ignores a file that
-/// was made by another JVM or for other jars.
+/// starts this program names the file after the build and hands it to the JVM, which ignores a file
+/// that was made by another JVM.
 ///
 /// @param file the cache itself
 /// @param jar this program
@@ -84,10 +84,21 @@ record StartCache(Path file, Path jar) {
             if (Files.exists(made) && Files.readString(made).equals(now)) {
                 return Optional.empty();
             }
+            deleteEarlierCaches();
             Files.writeString(made, now);
             return Optional.of(rehearsal().start());
         } catch (IOException _) {
             return Optional.empty();
+        }
+    }
+
+    /// Every build has its own cache of tens of megabytes, so they must not accumulate.
+    private void deleteEarlierCaches() throws IOException {
+        var directory = file.toAbsolutePath().getParent();
+        try (var caches = Files.newDirectoryStream(directory, "faultline*.{aot,aot.for}")) {
+            for (var cache : caches) {
+                cache.toFile().delete(); // Windows refuses while another JVM has it mapped.
+            }
         }
     }
 
