@@ -69,7 +69,8 @@ final class HelpCommand implements Callable<Integer> {
         var command = command(commands);
         command.ifPresent(it -> it.usage(out));
         var name = String.join(" ", words);
-        var found = find(name);
+        var found = new ArrayList<>(find(name));
+        FormerTopics.currentName(name).map(HelpCommand::find).ifPresent(found::addAll);
         if (command.isEmpty() && found.isEmpty()) {
             throw new Misuse(unknown(name, commands));
         }

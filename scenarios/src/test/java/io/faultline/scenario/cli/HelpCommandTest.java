@@ -45,6 +45,24 @@ class HelpCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "laws, built-in invariants",
+        "promises, guarantees",
+        "happenings, occurrences",
+        "observations of buckets, bucket observations",
+        "span of time, time range",
+        "step of a clock, clock step",
+        "kind of messages, message kind",
+        "interruptEvery, preemptEvery",
+        "programs.stepsTake, programs.stepTime"
+    })
+    void aRenamedTopicKeepsItsFormerName(String former, String current) {
+        var help = Cli.run("help", former);
+        assertThat(help.code()).isZero();
+        assertThat(help.out()).contains(Cli.run("help", current).out());
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =

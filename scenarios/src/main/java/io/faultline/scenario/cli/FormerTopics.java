@@ -1,0 +1,36 @@
+package io.faultline.scenario.cli;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// The names that earlier releases gave to topics of `faultline help`.
+final class FormerTopics {
+
+    private static final Map<String, String> RENAMED =
+            Map.ofEntries(
+                    Map.entry("laws", "built-in invariants"),
+                    Map.entry("promises", "guarantees"),
+                    Map.entry("happenings", "occurrences"),
+                    Map.entry("span of time", "time range"),
+                    Map.entry("step of a clock", "clock step"),
+                    Map.entry("kind of messages", "message kind"),
+                    Map.entry("interruptevery", "preemptEvery"),
+                    Map.entry("programs.interruptevery", "programs.preemptEvery"),
+                    Map.entry("stepstake", "stepTime"),
+                    Map.entry("programs.stepstake", "programs.stepTime"));
+
+    private static final String OBSERVATIONS = "observations of ";
+
+    private FormerTopics() {}
+
+    /// The current name of a topic, if it was renamed.
+    static Optional<String> currentName(String topic) {
+        var name = topic.toLowerCase(Locale.ROOT);
+        if (name.startsWith(OBSERVATIONS) && name.endsWith("s")) {
+            var subject = name.substring(OBSERVATIONS.length(), name.length() - 1);
+            return Optional.of(subject + " observations");
+        }
+        return Optional.ofNullable(RENAMED.get(name));
+    }
+}
