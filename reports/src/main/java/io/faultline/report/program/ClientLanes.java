@@ -78,7 +78,7 @@ final class ClientLanes {
                             BAR + 2 * extra,
                             ink(call.status()),
                             "",
-                            () -> Text.line(call.toString()) + "; " + outcome(call)));
+                            () -> Excerpts.line(call.toString()) + "; " + outcome(call)));
         }
         var lane = new Lane(client + " calls", 4 + rows.count() * (BAR + 4));
         marks.forEach(lane::add);
@@ -89,12 +89,14 @@ final class ClientLanes {
         var from = run.time(call.begin());
         return "at %s, %s, %s"
                 .formatted(
-                        Text.time(from), label(call.status()), Text.between(from, run.end(call)));
+                        Timestamps.at(from),
+                        label(call.status()),
+                        Timestamps.between(from, run.end(call)));
     }
 
     /// Successful operations per second, counted at their response.
     private Lane throughput() {
-        long interval = Axis.step(run.end().nanos(), INTERVALS);
+        long interval = TimeAxis.step(run.end().nanos(), INTERVALS);
         var counts = new int[(int) (run.end().nanos() / interval) + 1];
         run.calls().stream()
                 .filter(call -> call.status() == Status.OK)
@@ -120,8 +122,8 @@ final class ClientLanes {
                                         "%s from %s to %s"
                                                 .formatted(
                                                         rate(count, interval),
-                                                        Text.time(from),
-                                                        Text.time(to))));
+                                                        Timestamps.at(from),
+                                                        Timestamps.at(to))));
             }
         }
         return lane;

@@ -40,7 +40,7 @@ final class ConnectionLanes {
             pairs.arrived(entry.time(), (MessagesArrived) entry.what());
         }
         pairs.traffic.forEach(pairs::draw);
-        Cut.in(run).forEach(pairs::cut);
+        LinkCut.in(run).forEach(pairs::cut);
         run.trace().only(MessageDropped.class, ConnectionFailed.class).forEach(pairs::failed);
         return pairs.lanes.entrySet().stream()
                 .sorted(Comparator.comparing(it -> !pairs.failing.contains(it.getKey())))
@@ -85,11 +85,11 @@ final class ConnectionLanes {
                                 () ->
                                         "packets arrived in each second from %s to %s"
                                                 .formatted(
-                                                        Text.time(period.from()),
-                                                        Text.time(period.to()))));
+                                                        Timestamps.at(period.from()),
+                                                        Timestamps.at(period.to()))));
     }
 
-    private void cut(Cut cut) {
+    private void cut(LinkCut cut) {
         for (var peer : cut.peers()) {
             var lane = lanes.get(pair(cut.host(), peer));
             if (lane != null) {
@@ -116,7 +116,7 @@ final class ConnectionLanes {
                                     () ->
                                             "%s %s: %s"
                                                     .formatted(
-                                                            Text.time(time),
+                                                            Timestamps.at(time),
                                                             it.node(),
                                                             MergedLog.describe(it))));
         } else if (entry.what() instanceof MessageDropped it) {
@@ -132,7 +132,7 @@ final class ConnectionLanes {
                                     () ->
                                             "%s packet from %s lost: %s"
                                                     .formatted(
-                                                            Text.time(time),
+                                                            Timestamps.at(time),
                                                             it.from(),
                                                             Kind.name(it.cause()))));
         }

@@ -31,7 +31,7 @@ public final class EvidenceHtml {
             var evidence = all.get(i);
             html.write(
                     "<details class=\"card evidence\"%s><summary><code>%s</code> at %s</summary>\n",
-                    i == 0 ? " open" : "", evidence.check(), Text.time(evidence.time()));
+                    i == 0 ? " open" : "", evidence.check(), Timestamps.at(evidence.time()));
             new EvidenceHtml(evidence, isInLog, html).write();
             html.raw("</details>\n");
         }
@@ -65,9 +65,9 @@ public final class EvidenceHtml {
         for (var line : lines) {
             html.raw("<div><time>");
             if (isInLog.test(line.entry())) {
-                html.write("<a href=\"#l%s\">%s</a>", line.entry(), Text.time(line.time()));
+                html.write("<a href=\"#l%s\">%s</a>", line.entry(), Timestamps.at(line.time()));
             } else {
-                html.text(Text.time(line.time()));
+                html.text(Timestamps.at(line.time()));
             }
             html.write("</time><b>%s</b><span>", line.host());
             highlight(line.text(), evidence.values(), html);

@@ -111,7 +111,7 @@ final class EvidenceSearch {
                 quoted,
                 calls.stream().map(this::operation).toList(),
                 concurrentFaults(calls),
-                mentions.values().stream().map(Text::line).toList(),
+                mentions.values().stream().map(Excerpts::line).toList(),
                 mentioned.lines(),
                 losses,
                 faults(focus),
@@ -158,7 +158,7 @@ final class EvidenceSearch {
     private Optional<String> printed() {
         return witness.map(Trace.Entry::what)
                 .filter(Printed.class::isInstance)
-                .map(it -> Text.line(it.toString()));
+                .map(it -> Excerpts.line(it.toString()));
     }
 
     private Mentions mentions(List<ClientCall> calls) {
@@ -195,7 +195,7 @@ final class EvidenceSearch {
     private Operation operation(ClientCall call) {
         return new Operation(
                 call.client(),
-                Text.line(call.toString()),
+                Excerpts.line(call.toString()),
                 run.time(call.begin()),
                 run.end(call),
                 call.status(),
@@ -237,7 +237,7 @@ final class EvidenceSearch {
         var faults = new Nearest<Line>(focus, FAULTS);
         earlierFaults()
                 .forEach(fault -> {
-                    var until = fault.to().map(to -> ", until " + Text.time(to)).orElse("");
+                    var until = fault.to().map(to -> ", until " + Timestamps.at(to)).orElse("");
                     faults.add(
                             fault.from(), new Line(fault.entry(), fault.from(), "", fault + until));
                 });

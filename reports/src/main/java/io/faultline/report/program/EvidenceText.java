@@ -55,7 +55,7 @@ public final class EvidenceText {
     }
 
     static String row(SimTime time, String host, int width, String text) {
-        var at = Text.time(time);
+        var at = Timestamps.at(time);
         return " ".repeat(Math.max(0, TIME - at.length()))
                 + at
                 + "  "

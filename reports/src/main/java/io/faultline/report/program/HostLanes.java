@@ -87,7 +87,7 @@ final class HostLanes {
                 height,
                 ink,
                 label,
-                () -> title + ", " + Text.time(from) + " to " + Text.time(to));
+                () -> title + ", " + Timestamps.at(from) + " to " + Timestamps.at(to));
     }
 
     private void add(String host, Mark mark) {
@@ -203,8 +203,8 @@ final class HostLanes {
             }
         }
         var below = nextStrips();
-        for (var cut : Cut.in(run)) {
-            var peers = Text.list(cut.peers());
+        for (var cut : LinkCut.in(run)) {
+            var peers = Excerpts.list(cut.peers());
             var label = "cut from " + peers;
             int y = below.get(cut.host());
             add(
@@ -229,7 +229,7 @@ final class HostLanes {
                     long now = line.time().nanos();
                     if (line.isProblem() && now - last.getOrDefault(line.host(), -gap) >= gap) {
                         last.put(line.host(), now);
-                        var title = Text.time(line.time()) + " " + Text.line(line.text());
+                        var title = Timestamps.at(line.time()) + " " + Excerpts.line(line.text());
                         add(
                                 line.host(),
                                 new Mark(
@@ -255,7 +255,7 @@ final class HostLanes {
                             0,
                             "f-found",
                             "",
-                            () -> Text.time(line.time()) + " " + line.text()));
+                            () -> Timestamps.at(line.time()) + " " + line.text()));
         }
     }
 }

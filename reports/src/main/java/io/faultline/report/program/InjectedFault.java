@@ -112,7 +112,7 @@ final class InjectedFault {
         return cut.sides().stream()
                 .map(side -> side.stream().map(NodeId::name).filter(known::contains).toList())
                 .filter(side -> !side.isEmpty())
-                .map(Text::list)
+                .map(Excerpts::list)
                 .collect(Collectors.joining(" | "));
     }
 
@@ -160,9 +160,9 @@ final class InjectedFault {
 
     /// For example `crash of server`.
     String summary() {
-        return Text.line(
+        return Excerpts.line(
                 kind()
-                        + (hosts.isEmpty() ? "" : " of " + Text.list(hosts))
+                        + (hosts.isEmpty() ? "" : " of " + Excerpts.list(hosts))
                         + sides.map(it -> " (" + it + ")").orElse(""));
     }
 

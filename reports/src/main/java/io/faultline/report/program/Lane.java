@@ -95,7 +95,7 @@ final class Lane {
             if ((long) clusters.size() * BYTES_PER_MARK <= budget || columns == 0) {
                 var html = Html.part();
                 clusters.forEach(cluster -> write(cluster, end, html));
-                if (Text.bytes(html.toString()) <= budget || columns == 0) {
+                if (Excerpts.bytes(html.toString()) <= budget || columns == 0) {
                     isMerged = clusters.size() < marks.size();
                     return html.toString();
                 }

@@ -80,13 +80,13 @@ final class LogHtml {
                 continue;
             }
             var row = row(line);
-            int size = Text.bytes(row);
+            int size = Excerpts.bytes(row);
             if (rows.size() >= maxRows || bytes + size > maxBytes) {
                 return;
             }
             rows.put(line.entry(), row);
             bytes += size;
-            shortened += line.text().length() > Text.LINE ? 1 : 0;
+            shortened += line.text().length() > Excerpts.LINE ? 1 : 0;
         }
     }
 
@@ -97,7 +97,7 @@ final class LogHtml {
                 line.entry(),
                 Kind.name(line.level()),
                 line.source() == Source.EVENT ? " event" : "",
-                Text.time(line.time()),
+                Timestamps.at(line.time()),
                 line.host());
         int mention =
                 values.stream()
@@ -105,7 +105,7 @@ final class LogHtml {
                         .filter(at -> at >= 0)
                         .findFirst()
                         .orElse(0);
-        EvidenceHtml.highlight(Text.around(line.text(), mention), values, html);
+        EvidenceHtml.highlight(Excerpts.around(line.text(), mention), values, html);
         html.raw("</span></div>\n");
         return html.toString();
     }
@@ -135,12 +135,12 @@ final class LogHtml {
                             + " and other lines closest to %s. ",
                     Quantity.count(total - rows.size()),
                     Quantity.count(total, "line"),
-                    Text.time(focus));
+                    Timestamps.at(focus));
         }
         if (shortened > 0) {
             html.write(
                     "Shortened: %s of more than %s characters. ",
-                    Quantity.count(shortened, "line"), Text.LINE);
+                    Quantity.count(shortened, "line"), Excerpts.LINE);
         }
         html.raw("Lines in italics are events, not program output.");
         html.raw(" <code>events.ndjson</code> contains every line in full.</p>\n");

@@ -15,7 +15,7 @@ import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 /// @param entry its index in the trace
 /// @param host empty for a fault
 /// @param text unabridged, and not yet printable
-record LogLine(int entry, SimTime time, String host, Level level, Source source, String text) {
+record LogLine(int entry, SimTime time, String host, LogLevel level, Source source, String text) {
 
     enum Source {
         OUTPUT,
@@ -31,7 +31,7 @@ record LogLine(int entry, SimTime time, String host, Level level, Source source,
 
     /// Its printable form, shortened around a position if it is long.
     Evidence.Line excerpt(int position) {
-        return new Evidence.Line(entry, time, host, Text.around(text, position));
+        return new Evidence.Line(entry, time, host, Excerpts.around(text, position));
     }
 
     /// The host on which something was observed.

@@ -79,7 +79,7 @@ final class LostWrites {
                 crash.what() instanceof NodeWiped
                         ? "wiped"
                         : HostState.after(crash, run).description();
-        var gap = Text.between(run.end(last), crash.time());
+        var gap = Timestamps.between(run.end(last), crash.time());
         var text =
                 writes.size() == 1
                         ? "%s %s after the acknowledgement of %s".formatted(what, gap, item(last))
@@ -90,12 +90,12 @@ final class LostWrites {
                                         Quantity.count(writes.size(), "missing write"),
                                         item(first),
                                         item(last),
-                                        Text.time(run.end(first)),
-                                        Text.time(run.end(last)));
+                                        Timestamps.at(run.end(first)),
+                                        Timestamps.at(run.end(last)));
         return new Line(crash.index(), crash.time(), LogLine.host(crash), text);
     }
 
     private static String item(ClientCall write) {
-        return Text.line(write.written().orElseGet(write::toString));
+        return Excerpts.line(write.written().orElseGet(write::toString));
     }
 }

@@ -36,7 +36,7 @@ final class MentioningLines {
     private void add(Line line) {
         if (line.time().isBefore(detection)
                 || seen.size() < SHOWN
-                        && seen.add(List.of(line.host(), Text.withoutNumbers(line.text())))) {
+                        && seen.add(List.of(line.host(), Excerpts.withoutNumbers(line.text())))) {
             kept.add(line.time(), line);
         } else {
             repeated++;

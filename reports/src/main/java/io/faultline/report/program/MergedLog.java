@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 final class MergedLog {
 
     private final ProgramRun run;
-    private final Map<String, Level> levels = new HashMap<>(); // of each host's last line
+    private final Map<String, LogLevel> levels = new HashMap<>(); // of each host's last line
     private final Map<Strike, InjectedFault> faults = new HashMap<>(); // looked up, never iterated
 
     private MergedLog(ProgramRun run) {
@@ -73,13 +73,13 @@ final class MergedLog {
                 yield fault(entry, fault.name() + " ends: " + fault.summary());
             }
             case ProgramObserved it -> program(entry, it);
-            case ConnectionFailed it -> event(entry, Level.WARN, describe(it));
+            case ConnectionFailed it -> event(entry, LogLevel.WARN, describe(it));
             case NodeCrashed _ ->
-                    event(entry, Level.INFO, HostState.after(entry, run).description());
-            case NodeStopped _ -> event(entry, Level.INFO, "stopped");
-            case NodePaused _ -> event(entry, Level.INFO, "paused");
-            case NodeResumed _ -> event(entry, Level.INFO, "resumed");
-            case NodeWiped _ -> event(entry, Level.INFO, "disk wiped");
+                    event(entry, LogLevel.INFO, HostState.after(entry, run).description());
+            case NodeStopped _ -> event(entry, LogLevel.INFO, "stopped");
+            case NodePaused _ -> event(entry, LogLevel.INFO, "paused");
+            case NodeResumed _ -> event(entry, LogLevel.INFO, "resumed");
+            case NodeWiped _ -> event(entry, LogLevel.INFO, "disk wiped");
             default -> throw new IllegalArgumentException(entry + " is not a log line");
         };
     }
@@ -92,8 +92,8 @@ final class MergedLog {
                         || line.startsWith(" ") && line.stripLeading().startsWith("at ");
         var level =
                 continues
-                        ? levels.getOrDefault(host, Level.INFO)
-                        : Level.of(line).orElse(Level.INFO);
+                        ? levels.getOrDefault(host, LogLevel.INFO)
+                        : LogLevel.of(line).orElse(LogLevel.INFO);
         levels.put(host, level);
         return new LogLine(
                 entry.index(),
@@ -107,30 +107,33 @@ final class MergedLog {
     private static LogLine program(Trace.Entry entry, ProgramObserved what) {
         return switch (what) {
             case ProgramStarted(int start) ->
-                    event(entry, Level.INFO, start == 1 ? "started" : "restarted");
+                    event(entry, LogLevel.INFO, start == 1 ? "started" : "restarted");
             case ProgramExited(int code) ->
-                    event(entry, code == 0 ? Level.INFO : Level.ERROR, "exited with code " + code);
-            case PortOpened(int port) -> event(entry, Level.INFO, "listening on port " + port);
-            case PortClosed(int port) -> event(entry, Level.INFO, "closed port " + port);
+                    event(
+                            entry,
+                            code == 0 ? LogLevel.INFO : LogLevel.ERROR,
+                            "exited with code " + code);
+            case PortOpened(int port) -> event(entry, LogLevel.INFO, "listening on port " + port);
+            case PortClosed(int port) -> event(entry, LogLevel.INFO, "closed port " + port);
             case ThreadStuck(var thread, var why) ->
-                    event(entry, Level.WARN, "stalled: thread '" + thread + "' " + why);
+                    event(entry, LogLevel.WARN, "stalled: thread '" + thread + "' " + why);
             case ThreadFreed(var thread) ->
-                    event(entry, Level.INFO, "thread '" + thread + "' is no longer stalled");
+                    event(entry, LogLevel.INFO, "thread '" + thread + "' is no longer stalled");
             case UncaughtException(var thread, var exception, _) ->
                     event(
                             entry,
-                            Level.ERROR,
+                            LogLevel.ERROR,
                             "uncaught exception in thread '" + thread + "': " + exception);
             case AssertionFailed(var thread, var exception, _) ->
                     event(
                             entry,
-                            Level.ERROR,
+                            LogLevel.ERROR,
                             "assertion failed in thread '" + thread + "': " + exception);
             case ThreadDeadlock(var threads, _) ->
-                    event(entry, Level.ERROR, "deadlock between threads " + threads);
+                    event(entry, LogLevel.ERROR, "deadlock between threads " + threads);
             case ProgramHung(var why) ->
-                    event(entry, Level.WARN, "hung: no thread can run again, and " + why);
-            default -> event(entry, Level.INFO, what.toString());
+                    event(entry, LogLevel.WARN, "hung: no thread can run again, and " + why);
+            default -> event(entry, LogLevel.INFO, what.toString());
         };
     }
 
@@ -146,12 +149,12 @@ final class MergedLog {
                         });
     }
 
-    private static LogLine event(Trace.Entry entry, Level level, String text) {
+    private static LogLine event(Trace.Entry entry, LogLevel level, String text) {
         return new LogLine(
                 entry.index(), entry.time(), LogLine.host(entry), level, Source.EVENT, text);
     }
 
     private static LogLine fault(Trace.Entry entry, String text) {
-        return new LogLine(entry.index(), entry.time(), "", Level.INFO, Source.EVENT, text);
+        return new LogLine(entry.index(), entry.time(), "", LogLevel.INFO, Source.EVENT, text);
     }
 }

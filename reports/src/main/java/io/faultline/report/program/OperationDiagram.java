@@ -25,7 +25,7 @@ final class OperationDiagram {
     OperationDiagram(Evidence evidence) {
         evidence.operations().forEach(operation -> add(row(operation)));
         for (var fault : evidence.concurrentFaults()) {
-            var text = fault.text() + ", until " + Text.time(fault.to());
+            var text = fault.text() + ", until " + Timestamps.at(fault.to());
             add(new Row(fault.from(), fault.to(), "", text, "f-fault"));
         }
         rows.sort(Comparator.comparing(Row::from));
@@ -38,7 +38,7 @@ final class OperationDiagram {
     }
 
     private static Row row(Operation operation) {
-        var took = Text.between(operation.from(), operation.to());
+        var took = Timestamps.between(operation.from(), operation.to());
         var text =
                 "%s (%s %s)%s"
                         .formatted(
@@ -85,7 +85,7 @@ final class OperationDiagram {
             double width = Math.max(0.012, position(row.to()) * 0.98 - from);
             html.write(
                     "<div><time>%s</time><b>%s</b><span>%s</span>",
-                    Text.time(row.from()), row.who(), row.text());
+                    Timestamps.at(row.from()), row.who(), row.text());
             html.write(
                     "<svg width=\"100%\" height=\"16\" aria-hidden=\"true\"><rect class=\"%s\""
                             + " x=\"%s\" width=\"%s\" height=\"16\" rx=\"3\"/></svg></div>\n",

@@ -20,7 +20,7 @@ public final class ProgramHtml {
         new TimelineHtml(run, evidence, timeline).write();
         var unlinked = Html.part();
         EvidenceHtml.write(evidence, unlinked);
-        int used = (int) (GROWTH * Text.bytes(timeline.toString() + unlinked));
+        int used = (int) (GROWTH * Excerpts.bytes(timeline.toString() + unlinked));
         var log = new LogHtml(run, evidence, Math.min(LOG_BYTES, budget - used));
         if (!evidence.isEmpty()) {
             html.raw("<h2 id=\"witness\">Witness</h2>\n");

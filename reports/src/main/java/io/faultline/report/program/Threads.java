@@ -72,7 +72,7 @@ final class Threads {
         }
         var text =
                 Stream.concat(Stream.of(line.text()), frames.stream())
-                        .map(Text::line)
+                        .map(Excerpts::line)
                         .collect(Collectors.joining("\n"));
         blocked.add(new Blocked(new Line(line.entry(), line.time(), line.host(), text), thread));
     }

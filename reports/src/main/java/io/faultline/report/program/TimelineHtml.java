@@ -33,10 +33,11 @@ final class TimelineHtml {
     void write() {
         html.write(
                 "<div class=\"card\" id=\"lanes\" data-end=\"%s\"",
-                Axis.seconds(run.end().nanos()));
+                Timestamps.seconds(run.end().nanos()));
         evidence.stream()
                 .limit(1)
-                .forEach(it -> html.write(" data-focus=\"%s\"", Axis.seconds(it.focus().nanos())));
+                .forEach(it ->
+                        html.write(" data-focus=\"%s\"", Timestamps.seconds(it.focus().nanos())));
         html.raw(
                 """
                 ><div class="controls" hidden><button type="button" id="zoom-in">Zoom in</button>\
@@ -47,7 +48,7 @@ final class TimelineHtml {
                 <span>Click to scroll the log; drag to zoom.</span></div>
                 <div id="tracks"><div id="cursor" hidden></div><div id="selection" hidden></div>
                 """);
-        Axis.write(run.end(), html);
+        TimeAxis.write(run.end(), html);
         boolean isMerged = lanes(HostLanes.of(run, evidence), HOST_BYTES);
         isMerged |= lanes(ClientLanes.of(run), CLIENT_BYTES);
         var connections = ConnectionLanes.of(run);
@@ -83,7 +84,7 @@ final class TimelineHtml {
             var part = Html.part();
             lane.write(run.end(), failure, left / (lanes.size() - written.size()), part);
             written.put(lane, part.toString());
-            left -= Text.bytes(part.toString());
+            left -= Excerpts.bytes(part.toString());
         }
         lanes.forEach(lane -> html.raw(written.get(lane)));
         if (lanes.size() < all.size()) {
@@ -115,7 +116,7 @@ final class TimelineHtml {
             html.write(
                     "<li><svg class=\"sign\" width=\"4\" height=\"14\"><line class=\"s-bad\""
                             + " x1=\"2\" x2=\"2\" y2=\"14\"/></svg>failure at %s</li>",
-                    Text.time(time));
+                    Timestamps.at(time));
         }
         html.raw("</ul>\n");
     }

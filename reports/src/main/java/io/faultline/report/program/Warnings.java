@@ -36,7 +36,7 @@ final class Warnings {
         if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
         }
-        var key = List.of(line.host(), Text.withoutNumbers(Text.line(line.text())));
+        var key = List.of(line.host(), Excerpts.withoutNumbers(Excerpts.line(line.text())));
         if (groups.size() < DISTINCT || groups.containsKey(key)) {
             groups.merge(key, new Group(line, 1), this::merge);
         } else {
@@ -74,6 +74,7 @@ final class Warnings {
                 group.count() == 1
                         ? ""
                         : " (and " + Quantity.count(group.count() - 1) + " similar)";
-        return new Line(line.entry(), line.time(), line.host(), Text.line(line.text()) + similar);
+        return new Line(
+                line.entry(), line.time(), line.host(), Excerpts.line(line.text()) + similar);
     }
 }

@@ -3,15 +3,14 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.report.html.Html;
 
-import java.math.BigDecimal;
 import java.util.List;
 
 /// The time axis of the timeline. `program.js` redraws it after a zoom.
-final class Axis {
+final class TimeAxis {
 
     private static final int TICKS = 6;
 
-    private Axis() {}
+    private TimeAxis() {}
 
     /// The smallest of 1, 2, 5, 10, 20, … milliseconds that divides a span into at most `parts`.
     static long step(long nanos, int parts) {
@@ -32,12 +31,8 @@ final class Axis {
             html.write(
                     "<line class=\"s-muted\" x1=\"%s\" x2=\"%s\" y1=\"4\" y2=\"18\"/>"
                             + "<text class=\"f-muted\" x=\"%s\" dx=\"3\" y=\"13\">%ss</text>",
-                    x, x, x, seconds(time));
+                    x, x, x, Timestamps.seconds(time));
         }
         html.raw("</svg></div>\n");
-    }
-
-    static String seconds(long nanos) {
-        return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
     }
 }

@@ -1,15 +1,13 @@
 package io.faultline.report.program;
 
-import io.faultline.kernel.SimTime;
 import io.faultline.report.text.Printable;
-import io.faultline.report.text.Quantity;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.regex.Pattern;
 
-/// Formats times, and shortens program output, which may be megabytes per line.
-final class Text {
+/// Shortens program output, which may be megabytes per line.
+final class Excerpts {
 
     /// The number of characters of a line that are shown.
     static final int LINE = 320;
@@ -17,16 +15,7 @@ final class Text {
     private static final int NAMED = 6;
     private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*+");
 
-    private Text() {}
-
-    /// An instant, to the millisecond.
-    static String time(SimTime time) {
-        return Quantity.inMilliseconds(time.toString());
-    }
-
-    static String between(SimTime from, SimTime to) {
-        return Quantity.time(to.nanos() - from.nanos());
-    }
+    private Excerpts() {}
 
     static String line(String text) {
         return around(text, 0);

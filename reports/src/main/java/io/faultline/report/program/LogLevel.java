@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The severity of a log line. Programs use any log format, so it is inferred from the text.
-enum Level {
+enum LogLevel {
     DEBUG("TRACE", "DEBUG", "FINEST", "FINER", "FINE"),
     INFO("INFO", "CONFIG"),
     WARN("WARN", "WARNING"),
@@ -18,7 +18,7 @@ enum Level {
     /// The level is expected within this many characters.
     private static final int HEAD = 160;
 
-    private static final Map<String, Level> BY_NAME =
+    private static final Map<String, LogLevel> BY_NAME =
             Stream.of(values())
                     .flatMap(level -> level.names.stream().map(name -> Map.entry(name, level)))
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -29,19 +29,19 @@ enum Level {
 
     private final List<String> names;
 
-    Level(String... names) {
+    LogLevel(String... names) {
         this.names = List.of(names);
     }
 
     /// The first level that a line names. A line that names only an exception is a warning.
-    static Optional<Level> of(String line) {
-        var head = Text.line(line.substring(0, Math.min(line.length(), HEAD)));
+    static Optional<LogLevel> of(String line) {
+        var head = Excerpts.line(line.substring(0, Math.min(line.length(), HEAD)));
         return named(head)
                 .or(() -> field(head))
                 .or(() -> Optional.of(WARN).filter(_ -> namesException(head)));
     }
 
-    private static Optional<Level> named(String head) {
+    private static Optional<LogLevel> named(String head) {
         int start = 0;
         for (int i = 0; i <= head.length(); i++) {
             if (i == head.length() || !isWordPart(head.charAt(i))) {
@@ -61,7 +61,7 @@ enum Level {
     }
 
     /// As in `level=warn` or `"level":"warn"`.
-    private static Optional<Level> field(String head) {
+    private static Optional<LogLevel> field(String head) {
         if (!head.contains("level")) {
             return Optional.empty();
         }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A period in which the packets of a host do not reach some peers.
-record Cut(String host, List<String> peers, SimTime from, SimTime to) {
+record LinkCut(String host, List<String> peers, SimTime from, SimTime to) {
 
-    static List<Cut> in(ProgramRun run) {
-        var cuts = new ArrayList<Cut>();
+    static List<LinkCut> in(ProgramRun run) {
+        var cuts = new ArrayList<LinkCut>();
         var partings = run.cuts();
         for (int i = 0; i < partings.size(); i++) {
             var parting = partings.get(i);
@@ -20,7 +20,8 @@ record Cut(String host, List<String> peers, SimTime from, SimTime to) {
                 var peers = unreachable(parting, side, run);
                 if (!peers.isEmpty()) {
                     hosts(parting, side, run)
-                            .forEach(host -> cuts.add(new Cut(host, peers, parting.since(), to)));
+                            .forEach(host ->
+                                    cuts.add(new LinkCut(host, peers, parting.since(), to)));
                 }
             }
         }

@@ -1,0 +1,26 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.text.Quantity;
+
+import java.math.BigDecimal;
+
+/// Formats virtual times for the witness, the timeline and the log.
+final class Timestamps {
+
+    private Timestamps() {}
+
+    /// An instant, to the millisecond.
+    static String at(SimTime time) {
+        return Quantity.inMilliseconds(time.toString());
+    }
+
+    static String between(SimTime from, SimTime to) {
+        return Quantity.time(to.nanos() - from.nanos());
+    }
+
+    /// An exact number of seconds, without a unit.
+    static String seconds(long nanos) {
+        return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
+    }
+}
