@@ -14,6 +14,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.runtime.net.NetworkStack;
@@ -32,6 +33,7 @@ class JavaProcess extends Guest {
     private final ProcessSpec command;
     private final NetworkStack network;
     private final OutputObserver printed = new OutputObserver();
+    private final HostDisks disks;
     private ProgramDisk disk;
     private GuestJvm jvm;
     private int starts;
@@ -42,6 +44,8 @@ class JavaProcess extends Guest {
         super(name, world.node(command.node()));
         this.network = NameService.of(world).stack(host());
         this.command = command;
+        this.disks = HostDisks.of(world);
+        command.folder().ifPresent(root -> disks.add(command.node().name(), root));
     }
 
     @Override
@@ -69,7 +73,7 @@ class JavaProcess extends Guest {
             return;
         }
         if (disk == null && command.folder().isPresent()) {
-            disk = new ProgramDisk(this, command.folder().orElseThrow(), network.hosts());
+            disk = new ProgramDisk(this, command.folder().orElseThrow(), network.hosts(), disks);
         }
         Kronos.observe(new ProgramStarted(++starts));
         hangs = false;

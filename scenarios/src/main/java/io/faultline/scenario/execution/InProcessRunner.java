@@ -9,6 +9,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
+import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.script.Script;
 import io.faultline.report.chart.ClusterMap;
@@ -76,7 +77,8 @@ public final class InProcessRunner implements Runner {
                 ended.failed().stream().map(Threshold::toString).toList(),
                 failure,
                 memory.exhausted(),
-                ready.world.truth().partings());
+                ready.world.truth().partings(),
+                HostDisks.of(ready.world).losses());
     }
 
     @Override

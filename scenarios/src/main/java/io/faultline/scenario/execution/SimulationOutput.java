@@ -5,6 +5,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Parting;
+import io.faultline.model.runtime.disk.DiskLoss;
 
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 /// @param failure the fault of our own that broke it down, if one did
 /// @param memory how memory was short, if that ended it
 /// @param partings how the network was cut
+/// @param diskLosses what each power failure discarded from the disk of a program, in order
 public record SimulationOutput(
         Trace trace,
         String fingerprint,
@@ -34,7 +36,8 @@ public record SimulationOutput(
         List<String> failed,
         Optional<SimulationException> failure,
         Optional<Shortage> memory,
-        List<Parting> partings) {
+        List<Parting> partings,
+        List<DiskLoss> diskLosses) {
 
     /// Memory was full.
     ///
@@ -54,6 +57,7 @@ public record SimulationOutput(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 
@@ -61,5 +65,6 @@ public record SimulationOutput(
         drawn = Collections.unmodifiableSortedMap(new TreeMap<>(drawn));
         failed = List.copyOf(failed);
         partings = List.copyOf(partings);
+        diskLosses = List.copyOf(diskLosses);
     }
 }

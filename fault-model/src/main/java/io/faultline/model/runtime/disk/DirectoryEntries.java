@@ -1,11 +1,18 @@
 package io.faultline.model.runtime.disk;
 
+import io.faultline.model.runtime.disk.DiskLoss.Change;
+import io.faultline.model.runtime.disk.DiskLoss.LostCreation;
+import io.faultline.model.runtime.disk.DiskLoss.LostDeletion;
+import io.faultline.model.runtime.disk.DiskLoss.LostRename;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,8 +69,50 @@ final class DirectoryEntries {
         }
     }
 
+    /// The path of each file by its [key][FileTree#key]: the one that programs see, or else the one
+    /// on the disk.
+    Map<Object, String> paths() {
+        try (var tree = new FileTree(root)) {
+            var paths = new HashMap<Object, String>();
+            seen(tree).forEach((name, file) -> paths.putIfAbsent(file, path(name)));
+            names.forEach((name, file) -> paths.putIfAbsent(file, path(name)));
+            return paths;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String path(Path real) {
+        return "/" + root.relativize(real);
+    }
+
+    /// The changes that lead from the names on the disk to those that programs see.
+    private List<Change> changes(SortedMap<Path, Object> seen) {
+        var removed = new TreeMap<>(names);
+        removed.entrySet().removeIf(name -> name.getValue().equals(seen.get(name.getKey())));
+        var former = new HashMap<Object, Path>(); // looked up, never iterated
+        removed.forEach((name, file) -> former.putIfAbsent(file, name));
+        former.remove(FOLDER);
+        var changes = new ArrayList<Change>();
+        seen.forEach((name, file) -> {
+            if (!file.equals(names.get(name))) {
+                var from = former.remove(file);
+                if (from == null) {
+                    changes.add(new LostCreation(path(name)));
+                } else {
+                    removed.remove(from);
+                    changes.add(new LostRename(path(name), path(from)));
+                }
+            }
+        });
+        removed.keySet().forEach(name -> changes.add(new LostDeletion(path(name))));
+        return changes;
+    }
+
     /// Programs see what is on the disk.
-    void restore() {
+    ///
+    /// @return the changes that this undoes
+    List<Change> restore() {
         try (var tree = new FileTree(root)) {
             var seen = seen(tree);
             for (var name : seen.reversed().entrySet()) {
@@ -81,6 +130,7 @@ final class DirectoryEntries {
                     Files.createLink(name.getKey(), files.get(name.getValue()));
                 }
             }
+            return changes(seen);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -78,6 +78,15 @@ public final class FileTree implements AutoCloseable {
         }
     }
 
+    /// What tells a file apart from others, whatever its name.
+    static Object key(Path file) {
+        try {
+            return Files.readAttributes(file, PosixFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /// The path without symbolic links; the same path if there is no such file.
     static String canonical(String path) {
         try {

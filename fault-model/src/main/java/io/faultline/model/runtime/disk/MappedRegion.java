@@ -78,11 +78,14 @@ final class MappedRegion {
     }
 
     /// Undoes the stores to some pages, or to all.
-    void lose(RandomStream chance, boolean all) {
+    ///
+    /// @param lost receives the offset and the length of each page that is undone
+    void lose(RandomStream chance, boolean all, BiConsumer<Long, Integer> lost) {
         look((page, now) -> {
             var before = Arrays.copyOf(pages.getOrDefault(page, ZEROS), now.length);
             if (!Arrays.equals(now, before) && (all || chance.nextInt(2) == 0)) {
                 file.write(before, 0, page * PAGE);
+                lost.accept(page * PAGE, before.length);
             }
         });
     }

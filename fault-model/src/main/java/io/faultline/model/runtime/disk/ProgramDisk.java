@@ -4,6 +4,7 @@ import io.faultline.jdk.Disk;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.Folder;
 import io.faultline.kernel.PostedEvent;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
@@ -51,6 +53,8 @@ public final class ProgramDisk implements Disk {
     private final InitialFiles first;
     private final Path hosts;
     private final RandomStream chance;
+    private final HostDisks disks;
+    private int crashes;
 
     /// In the order in which they were changed first.
     private final Map<Object, UnsyncedWrites> files = new LinkedHashMap<>();
@@ -70,8 +74,9 @@ public final class ProgramDisk implements Disk {
 
     /// @param root a real folder, which holds the files of the program
     /// @param hosts what `/etc/hosts` says
-    public ProgramDisk(Guest guest, Path root, String hosts) {
+    public ProgramDisk(Guest guest, Path root, String hosts, HostDisks disks) {
         this.guest = guest;
+        this.disks = disks;
         this.root = Path.of(FileTree.canonical(root.toString()));
         var kept = this.root.resolveSibling("." + this.root.getFileName());
         FileTree.empty(kept);
@@ -373,17 +378,25 @@ public final class ProgramDisk implements Disk {
     /// The machine has lost its power, and the disk a part of what was not on it yet, or all.
     public void powerOff() {
         long now = Kronos.currentTime();
+        var host = guest.host().id().name();
+        disks.beforeCrash(host, ++crashes);
         boolean all = chance.nextInt(4) == 0;
+        files.values().forEach(file -> file.storeUntil(now - DATA_STORED));
+        int unsynced = (int) files.values().stream().filter(file -> !file.isStored()).count();
+        var discarded = new Discarded(unsynced);
+        var paths = unsynced == 0 ? Map.<Object, String>of() : names.paths();
         for (var file : files.values()) {
-            file.storeUntil(now - DATA_STORED);
-            file.lose(chance, all);
+            file.lose(chance, all, Optional.ofNullable(paths.get(file.key())), discarded);
         }
         dropCache();
         if (renamed != NEVER) {
             if (now - renamed <= NAMES_STORED && (all || chance.nextInt(2) == 0)) {
-                names.restore();
+                discarded.addDirectoryEntries(names.restore());
             }
             storeNames();
         }
+        disks.afterCrash(
+                new DiskLoss(
+                        host, crashes, new SimTime(now), discarded.changes(), discarded.omitted()));
     }
 }

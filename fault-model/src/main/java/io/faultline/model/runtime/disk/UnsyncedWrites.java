@@ -1,10 +1,16 @@
 package io.faultline.model.runtime.disk;
 
 import io.faultline.jdk.Disk;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.random.RandomStream;
+import io.faultline.model.runtime.disk.DiskLoss.LostPages;
+import io.faultline.model.runtime.disk.DiskLoss.LostResize;
+import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What was in a file before changes that are not on the disk yet.
 final class UnsyncedWrites {
@@ -16,6 +22,7 @@ final class UnsyncedWrites {
     private static final int EXTENT = 1 << 16;
 
     private final RealFile file;
+    private final Object key;
     private final List<Change> changes = new ArrayList<>();
     private final List<MappedRegion> mappings = new ArrayList<>(0);
 
@@ -24,13 +31,25 @@ final class UnsyncedWrites {
 
     /// @param before the bytes that it has replaced
     /// @param size how long the file was
-    private record Change(long time, long from, long length, List<Extent> before, long size) {}
+    private record Change(long time, long from, long length, List<Extent> before, long size) {
+
+        /// Opening a new file for writing truncates it, for example, to no effect.
+        boolean hasEffect() {
+            return length == Disk.ALL ? from != size : length > 0;
+        }
+    }
 
     private record Extent(long from, byte[] bytes) {}
 
     /// @param path by which it can be opened now
     UnsyncedWrites(String path) {
         this.file = new RealFile(path);
+        this.key = FileTree.key(Path.of(path));
+    }
+
+    /// Identifies the file in [DirectoryEntries].
+    Object key() {
+        return key;
     }
 
     /// Something is about to change.
@@ -119,15 +138,54 @@ final class UnsyncedWrites {
 
     /// The power is cut: stores to some mapped pages and the last changes are undone, or all. Of
     /// the first of these changes, a beginning may stay.
-    void lose(RandomStream chance, boolean all) {
+    ///
+    /// @param name the program's name for the file; empty if it has none, before or after the crash
+    void lose(RandomStream chance, boolean all, Optional<String> name, Discarded discarded) {
         int kept = all ? 0 : chance.nextInt(changes.size() + 1);
-        mappings.forEach(mapping -> mapping.lose(chance, all));
+        var pages = new ArrayList<LostPages>();
+        var path = name.orElse("");
+        for (var mapping : mappings) {
+            mapping.lose(chance, all, (at, length) -> add(new LostPages(path, at, length), pages));
+        }
         mappings.clear();
+        int count = (int) changes.stream().skip(kept).filter(Change::hasEffect).count();
+        var lost = new DiskLoss.Change[count];
         for (int i = changes.size(); --i >= kept; ) {
             var change = changes.get(i);
-            undo(change, i == kept && !all ? torn(change, chance) : 0);
+            int stays = i == kept && !all ? torn(change, chance) : 0;
+            if (change.hasEffect() && discarded.lists(--count, lost.length)) {
+                lost[count] = described(change, path, stays);
+            }
+            undo(change, stays);
         }
         changes.clear();
+        if (name.isPresent()) {
+            discarded.add(lost.length, i -> lost[i]);
+            discarded.add(pages.size(), pages::get);
+        }
+    }
+
+    private static void add(LostPages page, List<LostPages> pages) {
+        var last = pages.isEmpty() ? null : pages.getLast();
+        if (last != null && last.offset() + last.length() == page.offset()) {
+            pages.set(
+                    pages.size() - 1,
+                    new LostPages(last.file(), last.offset(), last.length() + page.length()));
+        } else {
+            pages.add(page);
+        }
+    }
+
+    /// Describes the latest change that is still in the file.
+    private DiskLoss.Change described(Change change, String name, int stays) {
+        var time = new SimTime(change.time);
+        if (change.length == Disk.ALL) {
+            return new LostResize(name, time, change.size, change.from);
+        }
+        long length = Math.clamp(file.size() - change.from, 0, change.length);
+        var data = file.read(change.from, (int) Math.min(length, Discarded.QUOTED));
+        return new LostWrite(
+                name, time, change.from, length, stays, Discarded.quoted(data, length));
     }
 
     /// @param stays how many bytes at its beginning are on the disk

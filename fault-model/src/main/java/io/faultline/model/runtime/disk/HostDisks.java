@@ -1,0 +1,63 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.model.World;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The disks of a run's programs, seen from outside the simulation: what power failures discarded,
+/// and copies of their files. Nothing here changes the run.
+public final class HostDisks {
+
+    private final Map<String, Path> roots = new HashMap<>(); // looked up, never iterated
+    private final Map<Crash, Path> wanted = new HashMap<>(); // looked up, never iterated
+    private final List<DiskLoss> losses = new ArrayList<>();
+
+    private record Crash(String host, int number) {}
+
+    private HostDisks() {}
+
+    public static HostDisks of(World world) {
+        return world.shared(HostDisks.class, HostDisks::new);
+    }
+
+    /// @param root the real directory with the host's files
+    public void add(String host, Path root) {
+        roots.put(host, root);
+    }
+
+    /// The power failures so far, in order.
+    public List<DiskLoss> losses() {
+        return List.copyOf(losses);
+    }
+
+    /// Copies a host's files, as its program sees them now, into a new or empty directory.
+    public void copy(String host, Path to) {
+        TreeCopy.copy(roots.get(host), to);
+    }
+
+    /// Has a host's files copied to `before` and `after` in a directory when its power fails.
+    ///
+    /// @param crash as in [DiskLoss]
+    public void copyAround(String host, int crash, Path to) {
+        wanted.put(new Crash(host, crash), to);
+    }
+
+    void beforeCrash(String host, int crash) {
+        copyIfWanted(new Crash(host, crash), "before");
+    }
+
+    void afterCrash(DiskLoss loss) {
+        losses.add(loss);
+        copyIfWanted(new Crash(loss.host(), loss.crash()), "after");
+    }
+
+    private void copyIfWanted(Crash crash, String name) {
+        if (wanted.containsKey(crash)) {
+            copy(crash.host(), wanted.get(crash).resolve(name));
+        }
+    }
+}
