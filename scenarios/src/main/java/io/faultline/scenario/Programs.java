@@ -8,6 +8,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.format.NodeGroups;
 import io.faultline.scenario.program.AssertionCalls;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.Libraries;
@@ -60,7 +61,8 @@ public record Programs(
                                 + " is a violation; default: disabled")
                 Optional<Boolean> enableAssertions,
         @Others @Setting("a program; the key is its hostname")
-                Map<String, ProgramSettings> programs) {
+                Map<String, ProgramSettings> programs)
+        implements NodeGroups {
 
     public Programs {
         programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
@@ -84,17 +86,53 @@ public record Programs(
             }
             whole(name, programs);
         }
+        checkHostnames(programs);
     }
 
-    /// The settings of a program, with those of the one that it is like.
+    private static void checkHostnames(Map<String, ProgramSettings> programs) {
+        var owners = new LinkedHashMap<String, String>();
+        programs.keySet().forEach(name -> owners.put(name, name));
+        programs.forEach((name, program) -> {
+            for (var host : program.hosts(name)) {
+                var owner = owners.computeIfAbsent(host, _ -> name);
+                if (!owner.equals(name)) {
+                    throw new IllegalArgumentException(
+                            "%s and %s both use the name %s; rename one of them"
+                                    .formatted(name, owner, host));
+                }
+            }
+        });
+    }
+
+    /// The names of all hosts.
+    public List<String> hosts() {
+        return programs.keySet().stream().flatMap(name -> hosts(name).stream()).toList();
+    }
+
+    /// The hosts of a program, or the one host of that name; empty if the name is unknown.
+    @Override
+    public List<String> hosts(String name) {
+        return programs.containsKey(name)
+                ? programs.get(name).hosts(name)
+                : programOn(name).map(_ -> List.of(name)).orElse(List.of());
+    }
+
+    /// The name of the program that a host runs.
+    public Optional<String> programOn(String host) {
+        return programs.keySet().stream()
+                .filter(name -> programs.get(name).hosts(name).contains(host))
+                .findFirst();
+    }
+
+    /// The settings of a program or host, including those inherited through `like`.
     ProgramSettings whole(String name) {
-        return whole(name, programs);
+        return whole(programOn(name).orElse(name), programs);
     }
 
     /// The parts of the system that they are, each with a new folder.
     public List<Part> parts(Phases phases) {
         ProgramDirectories.clear();
-        return programs.keySet().stream().map(name -> part(name, phases)).toList();
+        return hosts().stream().map(host -> part(host, phases)).toList();
     }
 
     private Part part(String name, Phases phases) {
@@ -157,6 +195,16 @@ public record Programs(
         }
     }
 
+    /// Why the libraries of a program cannot be resolved, if they cannot.
+    public Optional<String> missing(String name) {
+        try {
+            specified(whole(name));
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
     /// Why a program cannot begin, as far as that is known before.
     public Optional<String> mistake(String name) {
         var settings = whole(name);
@@ -190,12 +238,23 @@ public record Programs(
     }
 
     private List<Path> places(ProgramSettings settings) {
-        var text = settings.classPath().or(this::common).orElseGet(Programs::ofCaller);
+        var text = specified(settings).orElseGet(Programs::ofCaller);
         return ClassPath.of(text, "classPath").places();
     }
 
     /// Where the classes of all programs are, with their libraries; nothing if that is not said.
     private Optional<String> common() {
+        return joined(classPath, libraries);
+    }
+
+    /// The class path that the scenario specifies for a program, with its libraries.
+    private Optional<String> specified(ProgramSettings settings) {
+        var shared = settings.classPath().isPresent() ? List.<String>of() : libraries;
+        return joined(
+                settings.classPath().or(this::classPath), settings.libraries().orElse(shared));
+    }
+
+    private static Optional<String> joined(Optional<String> classPath, List<String> libraries) {
         return Stream.concat(
                         classPath.stream(),
                         libraries.isEmpty()
@@ -228,8 +287,7 @@ public record Programs(
 
     /// The class path that the scenario or the command line gives a program; empty if neither does.
     private String given(ProgramSettings settings) {
-        return settings.classPath()
-                .or(this::common)
+        return specified(settings)
                 .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
     }
 
@@ -256,7 +314,14 @@ public record Programs(
         var settings = whole(name);
         var source = source(name);
         if (source.isEmpty()) {
-            return settings;
+            return settings.libraries().isEmpty()
+                    ? settings
+                    : Changed.in(
+                            settings,
+                            "classPath",
+                            specified(settings),
+                            "libraries",
+                            Optional.empty());
         }
         var compiled = new SourceFile(Path.of(source.get()), given(settings)).compile();
         return Changed.in(
@@ -266,7 +331,9 @@ public record Programs(
                         .filter(main -> !isSource(main))
                         .or(() -> Optional.of(compiled.main())),
                 "classPath",
-                Optional.of(compiled.classPath()));
+                Optional.of(compiled.classPath()),
+                "libraries",
+                Optional.empty());
     }
 
     /// The source of its class, or else of that of a program that it is like: unless it has a class

@@ -172,6 +172,55 @@ class ProgramsTest {
         assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);
     }
 
+    private static final String REPLICATED =
+            REST.replace("[zk1]", "[zk, project]")
+                    + """
+                    programs:
+                      classPath: lib/*
+                      zk: { main: org.acme.Server, replicas: 2 }
+                      project: { like: zk }
+                      replicas: { like: zk }
+                      service: { like: zk }
+                    """;
+
+    @Test
+    void replicasAreHostsAndTheirProgramNamesThemAll() {
+        var scenario = read(REPLICATED);
+        assertThat(scenario.topology().nodeIds())
+                .map(NodeId::name)
+                .containsExactly("zk1", "zk2", "project", "replicas", "service");
+        assertThat(scenario).isEqualTo(read(REPLICATED.replace("[zk,", "[zk1, zk2,")));
+        var written = new Source("elsewhere", ScenarioWriter.write(scenario));
+        assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);
+    }
+
+    @Test
+    void replicasThatCannotBeToldApartAreRefused() {
+        refuses(
+                REPLICATED + "  zk2: { like: zk }",
+                "programs.yaml:6:3: programs: zk and zk2 both use the name zk2; rename one of"
+                        + " them");
+        refuses(
+                REPLICATED.replace("replicas: 2", "replicas: 0"),
+                "programs.yaml:7:42: zk: replicas must be between 1 and 250; got 0");
+        refuses(
+                REPLICATED + "expect: { observed: [{ by: zk, count: 0, printed: {} }] }",
+                "programs.yaml:11:28: 'by' must name one host, but zk has replicas; name one of"
+                        + " zk1, zk2, or remove 'by' to match any host");
+    }
+
+    @Test
+    void aProgramsOwnLibrariesAreCheckedWhereTheyAreWritten() {
+        refuses(
+                REST
+                        + "programs: { zk1: { main: SERVER, libraries: [zookeeper] }, b: { like:"
+                        + " zk1 } }",
+                "programs.yaml:5:"
+                        + (39 + Talker.class.getName().length() + 1)
+                        + ": a library must be group:artifact:version, as in"
+                        + " org.apache.zookeeper:zookeeper:3.9.6; got 'zookeeper'");
+    }
+
     @Test
     void whatIsMissingIsNamedWithItsPlace() {
         refuses(

@@ -15,7 +15,6 @@ import io.faultline.scenario.format.Within;
 import io.faultline.scenario.program.ProgramSettings;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// Whether the programs of a scenario can start, and what is asked of them can be known.
@@ -50,18 +49,10 @@ final class ProgramChecks extends Checks {
                 problems.add(
                         bindings.at("programs.libraries", List.class).orElseThrow().place(),
                         mistake));
-        (missing.isEmpty() ? programs.programs() : Map.<String, ProgramSettings>of())
-                .forEach((name, program) ->
-                        program.main()
-                                .flatMap(_ -> programs.mistake(name))
-                                .ifPresent(mistake ->
-                                        problems.add(
-                                                bindings.at(
-                                                                "programs." + name + ".main",
-                                                                String.class)
-                                                        .orElseThrow()
-                                                        .place(),
-                                                mistake)));
+        if (missing.isEmpty()) {
+            programs.programs().forEach((name, program) -> checkProgram(programs, name, program));
+        }
+        checkActors(programs);
         bindings.all(Within.class).stream()
                 .filter(within -> within.value().limit().isEmpty())
                 .forEach(within ->
@@ -69,6 +60,43 @@ final class ProgramChecks extends Checks {
                                 within.place(),
                                 "the deadline cannot be computed for programs; specify it, as in"
                                         + " 'within: 30s'"));
+    }
+
+    private void checkProgram(Programs programs, String name, ProgramSettings program) {
+        var missing = programs.missing(name);
+        if (missing.isPresent()) {
+            report(name, "libraries", missing.get());
+        } else if (program.main().isPresent() || program.libraries().isPresent()) {
+            programs.mistake(name)
+                    .ifPresent(mistake ->
+                            report(
+                                    name,
+                                    program.main().isPresent() ? "main" : "libraries",
+                                    mistake));
+        }
+    }
+
+    /// Reports a problem at a program's setting. An inherited one is reported where it is written.
+    private void report(String program, String key, String problem) {
+        bindings.at("programs." + program + "." + key, Object.class)
+                .ifPresent(setting -> problems.add(setting.place(), problem));
+    }
+
+    /// `by` matches one actor. With the name of a group it would match nothing, and an expectation
+    /// with `count: 0` would always hold.
+    private void checkActors(Programs programs) {
+        for (var by : bindings.all(String.class)) {
+            var program = programs.programs().get(by.value());
+            if (by.path().endsWith(".by")
+                    && !by.path().startsWith("programs.")
+                    && program != null
+                    && program.replicas().isPresent()) {
+                problems.add(
+                        by.place(),
+                        "'by' must name one host, but %s has replicas; name one of %s, or remove 'by' to match any host"
+                                .formatted(by.value(), Names.listed(programs.hosts(by.value()))));
+            }
+        }
     }
 
     /// The roles that faults ask for.

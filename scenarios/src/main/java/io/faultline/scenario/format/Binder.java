@@ -10,6 +10,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.Shorthand;
 import io.faultline.model.Sought;
 import io.faultline.model.Unlimited;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Makes records of a tree, component by component, and collects all that stands in the way.
 ///
@@ -45,6 +47,10 @@ public final class Binder {
     private final Measured measured;
     private final FormatVersion version;
     private final Map<String, String> implied = new LinkedHashMap<>();
+    private NodeGroups groups = _ -> List.of();
+
+    /// The groups as written, if they are invalid. Their names are then not reported as unknown.
+    private Optional<Mapping> invalidGroups = Optional.empty();
 
     /// One that knows no files.
     public Binder(Problems problems) {
@@ -104,6 +110,12 @@ public final class Binder {
         if (value != FAILED && !(value instanceof Optional)) {
             bindings.put(path, value, node.place());
         }
+        if (value instanceof NodeGroups named) {
+            groups = named;
+        } else if (NodeGroups.class.isAssignableFrom(raw(type))
+                && node instanceof Mapping invalid) {
+            invalidGroups = Optional.of(invalid);
+        }
         return value;
     }
 
@@ -113,7 +125,8 @@ public final class Binder {
             var value = value(argument(type), node, path, label);
             return value == FAILED ? FAILED : Optional.of(value);
         } else if (raw == List.class) {
-            return list(argument(type), node, path, label);
+            var items = argument(type) == NodeId.class ? withMembers(node) : node;
+            return list(argument(type), items, path, label);
         } else if (raw == Map.class) {
             return map(type, node, path, label);
         } else if (raw == Pattern.class) {
@@ -132,6 +145,32 @@ public final class Binder {
             return kind(raw, node, path, label);
         }
         throw new IllegalStateException("type " + type + " cannot be written in a file: " + path);
+    }
+
+    /// A list of nodes in which each group is replaced by its members. The name of a group alone
+    /// also stands for such a list.
+    private Yaml withMembers(Yaml nodes) {
+        return switch (nodes) {
+            case Sequence(var place, var items) ->
+                    new Sequence(place, items.stream().flatMap(this::members).toList());
+            case Scalar name when isInvalidGroup(name) || !groups.hosts(name.text()).isEmpty() ->
+                    new Sequence(name.place(), members(name).toList());
+            default -> nodes;
+        };
+    }
+
+    private boolean isInvalidGroup(Scalar name) {
+        return invalidGroups.flatMap(it -> it.get(name.text())).isPresent();
+    }
+
+    private Stream<Yaml> members(Yaml item) {
+        if (item instanceof Scalar name && isInvalidGroup(name)) {
+            return Stream.of(new Scalar(name.place(), name.text(), Yaml.Type.REFUSED));
+        }
+        return item instanceof Scalar(var place, var name, var type)
+                        && !groups.hosts(name).isEmpty()
+                ? groups.hosts(name).stream().map(host -> new Scalar(place, host, type))
+                : Stream.of(item);
     }
 
     private Object list(Type element, Yaml node, String path, String label) {

@@ -1,7 +1,10 @@
 package io.faultline.scenario.program;
 
+import io.faultline.scenario.format.Bare;
+import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Inputs;
 import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
@@ -44,13 +47,30 @@ public record ProgramPaths(Inputs inputs) {
                         found.with(
                                 entry.name(),
                                 changed(changed(own, FILES, this::files), MAIN, this::main));
-                names.add(entry.key());
+                names.addAll(hosts(entry.key(), program));
             }
         }
         return scenario.with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
                 .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));
     }
+
+    /// The hosts of a program. The binder reports an invalid number of replicas.
+    private static List<Scalar> hosts(Scalar name, Mapping program) {
+        return program
+                .get("replicas")
+                .flatMap(it -> new Binder(new Problems()).bind(Count.class, it, "replicas"))
+                .map(Count::value)
+                .filter(count -> count >= 1 && count <= ProgramSettings.MAX_REPLICAS)
+                .map(count -> ProgramSettings.hosts(name.text(), count))
+                .orElse(List.of(name.text()))
+                .stream()
+                .map(host -> new Scalar(name.place(), host, name.type()))
+                .toList();
+    }
+
+    @Bare
+    private record Count(int value) {}
 
     /// The programs are the system.
     private static Yaml topology(Mapping scenario, Sequence names) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// A program as it is, on a machine of its own.
 public record ProgramSettings(
@@ -21,6 +22,11 @@ public record ProgramSettings(
                             + " like, or the jar's Main-Class if classPath is a single jar, as with"
                             + " java -jar")
                 Optional<String> main,
+        @Setting(
+                        "the number of hosts that run the program, named NAME1, NAME2 and so on;"
+                                + " NAME stands for all of them in a list of nodes; not inherited"
+                                + " through like; default: one host named NAME")
+                Optional<Integer> replicas,
         @Setting("the arguments of main") List<Literal> arguments,
         @Setting("the initial contents of the program's private working directory; default: empty")
                 Optional<ProgramFiles> files,
@@ -30,6 +36,10 @@ public record ProgramSettings(
                 Map<String, Literal> environment,
         @Setting("the program's class path, in java's syntax; default: programs.classPath")
                 Optional<String> classPath,
+        @Setting(
+                        "the program's libraries, each as group:artifact:version; default:"
+                            + " programs.libraries, or none if the program has its own class path")
+                Optional<List<String>> libraries,
         @Setting(
                         "the start time, counted from the end of the warm-up like fault times;"
                                 + " default: the start of the run, before the warm-up")
@@ -43,7 +53,16 @@ public record ProgramSettings(
                                 + " programs.enableAssertions")
                 Optional<Boolean> enableAssertions) {
 
+    /// The largest number of replicas.
+    static final int MAX_REPLICAS = 250;
+
     public ProgramSettings {
+        libraries = libraries.map(List::copyOf);
+        if (replicas.filter(count -> count < 1 || count > MAX_REPLICAS).isPresent()) {
+            throw new IllegalArgumentException(
+                    "replicas must be between 1 and %s; got %s"
+                            .formatted(MAX_REPLICAS, replicas.get()));
+        }
         arguments = List.copyOf(arguments);
         properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
@@ -57,16 +76,44 @@ public record ProgramSettings(
         }
     }
 
+    /// A program that specifies only its main class.
+    public static ProgramSettings of(String main) {
+        return new ProgramSettings(
+                Optional.empty(),
+                Optional.of(main),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /// The hosts that run the program, given its name.
+    public List<String> hosts(String name) {
+        return replicas.map(count -> hosts(name, count)).orElse(List.of(name));
+    }
+
+    static List<String> hosts(String name, int replicas) {
+        return IntStream.rangeClosed(1, replicas).mapToObj(number -> name + number).toList();
+    }
+
     /// What is said here, and where nothing is, what is said of another program.
     public ProgramSettings besides(ProgramSettings other) {
         return new ProgramSettings(
                 other.like,
                 main.or(other::main),
+                replicas,
                 arguments.isEmpty() ? other.arguments : arguments,
                 files.map(own -> other.files.map(own::besides).orElse(own)).or(other::files),
                 with(other.properties, properties),
                 with(other.environment, environment),
                 classPath.or(other::classPath),
+                libraries.or(other::libraries),
                 starts.or(other::starts),
                 restartAfter.or(other::restartAfter),
                 enableAssertions.or(other::enableAssertions));
