@@ -53,6 +53,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
+    <json-path.version>2.10.0</json-path.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <spark.version>4.2.1</spark.version>
@@ -64,6 +65,14 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <pmd.version>7.29.0</pmd.version>
     <slf4j.version>1.7.36</slf4j.version>
+
+    <!-- The backing services, which Maven fetches when a scenario first uses one. -->
+    <h2.version>2.4.240</h2.version>
+    <jedis-mock.version>1.1.17</jedis-mock.version>
+    <kafka.version>4.1.1</kafka.version>
+    <metrics-core.version>4.2.40</metrics-core.version>
+    <snappy-java.version>1.1.10.5</snappy-java.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
 
     <grpc.version>1.68.1</grpc.version>
     <microraft.version>0.9</microraft.version>
@@ -85,6 +94,9 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
+      <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
+      <dependency><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId><version>${json-path.version}</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${typesafe-config.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency>
@@ -100,6 +112,7 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-rng-simple</artifactId><version>${commons-rng.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.spark</groupId><artifactId>spark-core_2.13</artifactId><version>${spark.version}</version></dependency>
       <dependency><groupId>org.apache.xmlgraphics</groupId><artifactId>batik-svggen</artifactId><version>${batik.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>

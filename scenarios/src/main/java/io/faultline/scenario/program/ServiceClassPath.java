@@ -1,0 +1,86 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.service.Service;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The class path of a service. It shares nothing with the user's programs, and has no class of
+/// Faultline except the substitutes.
+public final class ServiceClassPath {
+
+    private static final String SUBSTITUTES = "io/faultline/substitute";
+
+    private static SortedMap<String, byte[]> classes;
+
+    private ServiceClassPath() {}
+
+    /// Maven fetches the libraries on first use.
+    ///
+    /// @throws IllegalArgumentException if it cannot
+    public static String of(Service service) {
+        var libraries = new Libraries(service.libraries()).classPath();
+        try {
+            return service.isSubstitute()
+                    ? substitutes() + File.pathSeparator + libraries
+                    : libraries;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static synchronized Path substitutes() throws IOException {
+        if (classes == null) {
+            classes = read();
+        }
+        var key = new StringBuilder();
+        classes.forEach((name, bytes) ->
+                key.append(name).append(new String(bytes, StandardCharsets.ISO_8859_1)));
+        return CacheEntry.of("substitutes", key.toString())
+                .get(to -> {
+                    for (var each : classes.entrySet()) {
+                        var file = to.resolve(each.getKey());
+                        Files.createDirectories(file.getParent());
+                        Files.write(file, each.getValue());
+                    }
+                });
+    }
+
+    private static SortedMap<String, byte[]> read() throws IOException {
+        try {
+            var own =
+                    Path.of(
+                            Service.class
+                                    .getProtectionDomain()
+                                    .getCodeSource()
+                                    .getLocation()
+                                    .toURI());
+            if (Files.isDirectory(own)) {
+                return read(own);
+            }
+            try (var jar = FileSystems.newFileSystem(own)) {
+                return read(jar.getPath("/"));
+            }
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static SortedMap<String, byte[]> read(Path root) throws IOException {
+        var found = new TreeMap<String, byte[]>();
+        try (var all = Files.walk(root.resolve(SUBSTITUTES))) {
+            for (var file : all.filter(Files::isRegularFile).toList()) {
+                found.put(root.relativize(file).toString(), Files.readAllBytes(file));
+            }
+        }
+        return found;
+    }
+}
