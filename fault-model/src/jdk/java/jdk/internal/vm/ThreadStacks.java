@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockOwners;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Takes a thread dump of a program without changing its run.
@@ -40,6 +41,11 @@ public final class ThreadStacks {
                     .toList();
         }
 
+        boolean ownsMonitors() {
+            return IntStream.range(0, taken.stackTrace().length)
+                    .anyMatch(depth -> !monitorsAt(depth).isEmpty());
+        }
+
         boolean owns(Object monitor) {
             for (int depth = 0; depth < taken.stackTrace().length; depth++) {
                 if (monitorsAt(depth).stream().anyMatch(it -> it == monitor)) {
@@ -53,17 +59,18 @@ public final class ThreadStacks {
     /// Returns the stacks of the live threads of one program, none of which is running.
     public static List<ThreadStack> of(String host, List<Thread> threads) {
         var all = threads.stream().map(it -> new Snapshot(it, ThreadSnapshot.of(it))).toList();
+        var owners = all.stream().filter(Snapshot::ownsMonitors).toList();
         return all.stream()
                 .map(it ->
                         new ThreadStack(
                                 host,
                                 ProgramThreadNames.nameOrNumber(it.thread),
                                 it.thread.getState(),
-                                Stream.concat(awaited(it, all), frames(it).stream()).toList()))
+                                Stream.concat(awaited(it, owners), frames(it).stream()).toList()))
                 .toList();
     }
 
-    private static Stream<String> awaited(Snapshot waiting, List<Snapshot> all) {
+    private static Stream<String> awaited(Snapshot waiting, List<Snapshot> owners) {
         var thread = waiting.thread;
         if (LockOwners.of(thread) instanceof Thread owner) {
             return Stream.of(
@@ -76,7 +83,7 @@ public final class ThreadStacks {
         if (thread.getState() != Thread.State.BLOCKED) {
             return Stream.of("- waiting on " + type(monitor));
         }
-        var owner = all.stream().filter(it -> it.owns(monitor)).findFirst();
+        var owner = owners.stream().filter(it -> it.owns(monitor)).findFirst();
         return Stream.of(
                 "- waiting to lock "
                         + type(monitor)

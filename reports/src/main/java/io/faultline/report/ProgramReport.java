@@ -3,12 +3,12 @@ package io.faultline.report;
 import io.faultline.model.Changed;
 import io.faultline.report.chart.Timeline;
 import io.faultline.report.html.Html;
+import io.faultline.report.program.Excerpts;
 import io.faultline.report.program.ProgramHtml;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Verdict;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +19,6 @@ final class ProgramReport {
     private static final int CONTENT_BYTES = 4_700_000;
 
     private static final int STACK_BYTES = 300_000;
-    private static final int SENTENCE = 1_000;
 
     /// A longer trace has no room for the data that `compare` reads.
     private static final int COMPARABLE_ENTRIES = 200_000;
@@ -39,10 +38,13 @@ final class ProgramReport {
         HtmlReport.facts(result, below);
         var middle = Html.part();
         ProgramHtml.write(
-                run, result.verdict(), CONTENT_BYTES - bytes(above) - bytes(below), middle);
+                run,
+                result.verdict(),
+                CONTENT_BYTES - Excerpts.bytes(above) - Excerpts.bytes(below),
+                middle);
         var content = above.toString() + middle + below;
         // The marks of the timeline grow by their fill attributes.
-        long room = CONTENT_BYTES - bytes(content) * 5L / 4;
+        long room = CONTENT_BYTES - Excerpts.bytes(content) * 5L / 4;
         return Html.page(
                 title,
                 Html.resource("report.css") + Html.resource("program.css"),
@@ -50,7 +52,7 @@ final class ProgramReport {
                 Optional.of(result)
                         .filter(_ -> result.trace().size() <= COMPARABLE_ENTRIES)
                         .map(Timeline::data)
-                        .filter(data -> bytes(data) <= room),
+                        .filter(data -> Excerpts.bytes(data) <= room),
                 html -> html.raw(content));
     }
 
@@ -58,19 +60,13 @@ final class ProgramReport {
     private static Result withShortSentences(Result result) {
         var checks =
                 result.verdict().judgements().stream()
-                        .map(it -> Changed.in(it, "finding", shortened(it.finding())))
+                        .map(it -> Changed.in(it, "finding", Excerpts.sentence(it.finding())))
                         .toList();
         var found =
                 result.found().stream()
-                        .map(it -> Changed.in(it, "sentence", shortened(it.sentence())))
+                        .map(it -> Changed.in(it, "sentence", Excerpts.sentence(it.sentence())))
                         .toList();
         return Changed.in(result, "verdict", new Verdict(checks), "found", found);
-    }
-
-    private static String shortened(String sentence) {
-        return sentence.codePointCount(0, sentence.length()) <= SENTENCE
-                ? sentence
-                : sentence.substring(0, sentence.offsetByCodePoints(0, SENTENCE)) + "…";
     }
 
     private static void threadFailures(Result result, Html html) {
@@ -84,8 +80,8 @@ final class ProgramReport {
         for (var failure : failures) {
             var card = Html.part();
             failure.write(card);
-            if (bytes(card) <= left) {
-                left -= bytes(card);
+            if (Excerpts.bytes(card) <= left) {
+                left -= Excerpts.bytes(card);
                 html.raw(card.toString());
             } else {
                 omitted++;
@@ -96,9 +92,5 @@ final class ProgramReport {
                     "<p class=\"note\">Omitted: %s; see <code>result.json</code>.</p>\n",
                     Quantity.count(omitted, "stack trace"));
         }
-    }
-
-    private static int bytes(Object text) {
-        return text.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 }

@@ -8,6 +8,7 @@ import io.faultline.model.cluster.Parting;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.Impact;
@@ -15,6 +16,8 @@ import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.program.Evidence;
+import io.faultline.report.program.HangDumps;
+import io.faultline.report.program.LogDifference;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -52,6 +55,8 @@ import java.util.stream.Stream;
 /// @param version the version of the product
 /// @param impact what the faults cost the users; empty unless the system is a model with shards
 /// @param roles the roles of programs that the scenario defines
+/// @param diskLosses what each power failure discarded from the disk of a program
+/// @param dumps the thread dumps of programs that may hang
 public record Result(
         String scenario,
         long seed,
@@ -70,7 +75,9 @@ public record Result(
         String replay,
         String version,
         Optional<Impact> impact,
-        Optional<Roles> roles) {
+        Optional<Roles> roles,
+        List<DiskLoss> diskLosses,
+        HangDumps dumps) {
 
     /// A result that does not say what its faults cost.
     public Result(
@@ -108,12 +115,15 @@ public record Result(
                 replay,
                 version,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                HangDumps.NONE);
     }
 
     public Result {
         places = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(places));
         partings = List.copyOf(partings);
+        diskLosses = List.copyOf(diskLosses);
         definitions = Map.copyOf(definitions); // looked up, never iterated
         own = List.copyOf(own);
         findings = List.copyOf(findings);
@@ -129,7 +139,8 @@ public record Result(
     /// The run, if it consists of programs and has no shards.
     Optional<ProgramRun> programs() {
         return trace.has(ProgramStarted.class) && !hasPartitions()
-                ? Optional.of(new ProgramRun(trace, outcome.clock(), partings, roles))
+                ? Optional.of(
+                        new ProgramRun(trace, outcome.clock(), partings, roles, diskLosses, dumps))
                 : Optional.empty();
     }
 
@@ -137,6 +148,15 @@ public record Result(
     /// model.
     public List<Evidence> evidence() {
         return programs().map(run -> run.evidence(verdict)).orElse(List.of());
+    }
+
+    /// The log lines that are missing from the same run without a fault; empty for a model.
+    ///
+    /// @param fault the position of a fault that began in this run
+    public Optional<LogDifference> linesOnlyWith(int fault, Result without) {
+        return programs()
+                .flatMap(run ->
+                        without.programs().map(other -> LogDifference.of(fault, run, other)));
     }
 
     /// The trace as the controller in charge sees the run.

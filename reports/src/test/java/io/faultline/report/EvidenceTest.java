@@ -7,14 +7,23 @@ import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.Evidence.Operation;
+import io.faultline.report.program.HangDumps;
+import io.faultline.report.program.HostStacks;
+import io.faultline.report.program.HostStacks.Host;
+import io.faultline.report.program.HostStacks.Stack;
 
 import org.junit.jupiter.api.Test;
 
+import java.lang.Thread.State;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /// The evidence for a failed check of programs.
@@ -164,6 +173,127 @@ class EvidenceTest {
                         "a WARN coloured",
                         "a {\"level\":\"error\",\"msg\":\"json\"}",
                         "a java.io.IOException: closed");
+    }
+
+    @Test
+    void aColouredValueIsFound() {
+        var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
+
+        assertThat(texts(evidence(trace.checked(DURABLE)).mentions())).contains("a again order-1");
+    }
+
+    @Test
+    void anExceptionLeadsToTheValueInItsMessage() {
+        var thrown = new UncaughtException("main", "a.Base64Exception: no order-15", "");
+        var trace = ProgramTrace.duplicate().at(50_002, "a", thrown).violates("never");
+
+        assertThat(texts(evidence(trace).mentions())).contains("a DEBUG stored order-15");
+    }
+
+    private static LostWrite lost(double millis, String data) {
+        return new LostWrite("/log", TraceBuilder.time(millis), 0, 8, 0, data);
+    }
+
+    private static List<String> discarded(LostWrite... writes) {
+        var trace =
+                new ProgramTrace("a", "client")
+                        .crash(1, "a")
+                        .print(200, "client", "call 1: add log entry-1")
+                        .print(202, "client", "call 1 returned")
+                        .crash(300, "a", writes)
+                        .print(500, "client", "call 2: list log a")
+                        .print(501, "client", "call 2 returned")
+                        .crash(600, "a", lost(550, "after the failure"));
+        return texts(evidence(trace.checked(DURABLE)).discarded().orElseThrow());
+    }
+
+    @Test
+    void aCrashNamesTheDiscardedWriteThatContainsTheMissingValue() {
+        assertThat(
+                        discarded(
+                                lost(150, "entry-15"),
+                                lost(201, "header"),
+                                lost(250, "\\x00entry-1\\n")))
+                .containsExactly(
+                        "a crash 1 discarded nothing",
+                        "a crash 2 discarded 3 unsynced changes; see hosts/a/crash-2.txt\n"
+                                + "\t/log: lost write of bytes 0..7: \"\\x00entry-1\\n\", made at"
+                                + " 0.250s; contains entry-1");
+    }
+
+    @Test
+    void aDiscardedBinaryWriteIsRelatedToTheCallThatWasInProgress() {
+        assertThat(discarded(lost(150, "\\x01"), lost(201, "\\x02")).getLast())
+                .endsWith("\"\\x02\", made at 0.201s, during call 1: add log entry-1")
+                .doesNotContain("\\x01", "contains");
+    }
+
+    private static Optional<HostStacks> dumpAt(double millis) {
+        return Optional.of(new HostStacks(TraceBuilder.time(millis), List.of()));
+    }
+
+    @Test
+    void eachHangGetsTheDumpOfItsTimeOnceAndOtherFailuresNone() {
+        var trace =
+                new ProgramTrace("a")
+                        .with(new HangDumps(dumpAt(10), dumpAt(30), dumpAt(60_000)))
+                        .print(5, "a", "bad")
+                        .violates("no printed")
+                        .at(10, "a", new ThreadDeadlock("'x' and 'y'", ""))
+                        .violates("never thread-deadlock")
+                        .violates("eventually programs-up", "reached late", OptionalInt.empty())
+                        .violates("program-exited", "none", OptionalInt.empty())
+                        .violates("printed", "none", OptionalInt.empty());
+        var evidence = trace.result().evidence();
+
+        assertThat(evidence)
+                .extracting(Evidence::dump)
+                .containsExactly(
+                        Optional.empty(), dumpAt(10), dumpAt(30), dumpAt(60_000), Optional.empty());
+        assertThat(evidence.get(2).time()).isEqualTo(TraceBuilder.time(30));
+    }
+
+    @Test
+    void aDumpGroupsIdenticalStacksAndPutsLockWaitsFirst() {
+        var stacks = new ArrayList<Stack>();
+        for (int i = 1; i <= 5; i++) {
+            stacks.add(Stack.of("pool-" + i, State.WAITING, List.of("at java.base/Queue.take")));
+        }
+        stacks.add(Stack.of("reader", State.WAITING, List.of("at App.read")));
+        stacks.add(Stack.of("x\n", State.BLOCKED, List.of("- waiting to lock <A>", "at App.run")));
+        var dump =
+                HostStacks.grouped(TraceBuilder.time(1), List.of(new Host("a", "up", stacks, 0)));
+
+        assertThat(dump.hosts().getFirst().stacks())
+                .extracting(Stack::threads, Stack::count)
+                .containsExactly(
+                        tuple(List.of("x"), 1),
+                        tuple(List.of("reader"), 1),
+                        tuple(List.of("pool-1", "pool-2", "pool-3"), 5));
+    }
+
+    @Test
+    void linesThatDifferOnlyInVariablePartsAreNotDueToAFault() {
+        var with =
+                new ProgramTrace("a", "b")
+                        .print(1, "a", "only before the fault")
+                        .down(2, "kill", "a")
+                        .print(
+                                200,
+                                "a",
+                                "Jan 01 00:00:09.120 [exec-10] stored w-ezsq-15, w-ezsq-16")
+                        .print(201, "a", "GET / status 503")
+                        .print(202, "b", "WARN retry 1 of 9f3c-77ab")
+                        .print(202, "b", "\tat App.retry(App.java:1)")
+                        .print(203, "a", "WARN retry 2 of 01de-aa42");
+        var without =
+                new ProgramTrace("a", "b")
+                        .print(100, "b", "Feb 02 00:00:01.000 [ exec-1] stored w-abcd-3")
+                        .print(201, "a", "GET / status 200");
+
+        assertThat(texts(with.result().linesOnlyWith(0, without.result()).orElseThrow().lines()))
+                .containsExactly(
+                        "a GET / status 503", "b WARN retry 1 of 9f3c-77ab (and 1 similar)");
     }
 
     @Test

@@ -9,10 +9,15 @@ import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeResumed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.report.html.SharedClock;
+import io.faultline.report.program.HangDumps;
+import io.faultline.report.program.HostStacks;
+import io.faultline.report.program.HostStacks.Host;
+import io.faultline.report.program.HostStacks.Stack;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,6 +124,29 @@ class ProgramReportTest {
         assertThat(Files.readString(file))
                 .contains("<b>b</b><span>INFO stored <mark>order-1</mark>.", "Omitted: ")
                 .contains("of more than 320 characters", "marks of the same kind are merged");
+    }
+
+    @Test
+    void hugeStacksStayTextAndUnderFiveMegabytes() throws IOException {
+        var frames = Collections.nCopies(70, "at <img>" + "\"".repeat(400));
+        var trace = new ProgramTrace("a");
+        var stacks = new ArrayList<Stack>();
+        for (int i = 0; i < 60; i++) {
+            trace.at(1, "a", new ThreadDeadlock("'x' and 'y'", String.join("\n", frames)));
+            stacks.add(Stack.of("<img>", Thread.State.WAITING, frames.subList(i, 70)));
+        }
+        var dump =
+                HostStacks.grouped(TraceBuilder.time(2), List.of(new Host("a", "up", stacks, 0)));
+        trace.with(new HangDumps(Optional.empty(), Optional.empty(), Optional.of(dump)));
+        for (int i = 0; i < 5; i++) {
+            trace.violates("printed " + i, "none", OptionalInt.empty());
+        }
+        var file = trace.report(directory);
+
+        assertThat(Files.size(file)).isLessThan(5_000_000);
+        assertThat(Files.readString(file))
+                .contains("&quot;&lt;img&gt;&quot;: WAITING", "threads; <code>replay --dump-at")
+                .doesNotContain("<img");
     }
 
     @Test

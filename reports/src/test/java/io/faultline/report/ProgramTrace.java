@@ -13,8 +13,10 @@ import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.invariant.history.Durability;
 import io.faultline.report.invariant.history.Linearizability;
+import io.faultline.report.program.HangDumps;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
@@ -36,6 +38,8 @@ final class ProgramTrace {
     private final List<Judgement> violations = new ArrayList<>();
     private final List<Parting> cuts = new ArrayList<>();
     private Optional<Roles> roles = Optional.empty();
+    private final List<DiskLoss> losses = new ArrayList<>();
+    private HangDumps dumps = HangDumps.NONE;
     private int faults;
 
     ProgramTrace(String... hosts) {
@@ -87,6 +91,19 @@ final class ProgramTrace {
         return this;
     }
 
+    /// A crash that discards changes.
+    ProgramTrace crash(double millis, String host, DiskLoss.Change... changes) {
+        losses.add(
+                new DiskLoss(
+                        host, losses.size() + 1, TraceBuilder.time(millis), List.of(changes), 0));
+        return down(millis, "crash", host);
+    }
+
+    ProgramTrace with(HangDumps taken) {
+        dumps = taken;
+        return this;
+    }
+
     ProgramTrace with(Roles defined) {
         roles = Optional.of(defined);
         return this;
@@ -135,7 +152,9 @@ final class ProgramTrace {
                 "./faultline run service.yaml",
                 "test",
                 Optional.empty(),
-                roles);
+                roles,
+                losses,
+                dumps);
     }
 
     Path report(Path directory) throws IOException {

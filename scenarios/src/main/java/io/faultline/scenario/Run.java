@@ -200,7 +200,9 @@ public record Run(Result result, SimulationOutput remains) {
                         options.replay(),
                         options.version(),
                         impact,
-                        scenario.roles());
+                        scenario.roles(),
+                        remains.diskLosses(),
+                        remains.dumps());
         return new Run(result, remains);
     }
 

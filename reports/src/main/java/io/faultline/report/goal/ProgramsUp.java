@@ -8,6 +8,7 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
@@ -47,12 +48,16 @@ public record ProgramsUp() implements Goal {
         return Reach.atEachInstant(trace, state::see, () -> state.lacking().isEmpty());
     }
 
+    /// Whether the goal holds at the end of a trace.
+    public boolean holds(Trace trace) {
+        return State.after(trace).lacking().isEmpty();
+    }
+
     /// Says also what is missing.
     @Override
     public Judgement judge(Trace trace, Aftermath aftermath, SimTime due, String why) {
         var judgement = Goal.super.judge(trace, aftermath, due, why);
-        var state = new State();
-        trace.forEach(state::see);
+        var state = State.after(trace);
         return judgement.answer() == Answer.HELD || state.lacking().isEmpty()
                 ? judgement
                 : new Judgement(
@@ -68,6 +73,12 @@ public record ProgramsUp() implements Goal {
         private final SortedMap<String, Integer> exited = new TreeMap<>();
         private final SortedMap<String, String> hung = new TreeMap<>();
         private Optional<SortedMap<String, SortedSet<Integer>>> before = Optional.empty();
+
+        static State after(Trace trace) {
+            var state = new State();
+            trace.except(Printed.class).forEach(state::see);
+            return state;
+        }
 
         void see(Trace.Entry entry) {
             switch (entry.what()) {

@@ -29,10 +29,8 @@ final class ClientLanes {
         this.run = run;
     }
 
+    /// One lane for each client.
     static List<Lane> of(ProgramRun run) {
-        if (run.calls().isEmpty()) {
-            return List.of();
-        }
         var clients = new ClientLanes(run);
         var lanes = new ArrayList<Lane>();
         run.calls().stream()
@@ -40,9 +38,13 @@ final class ClientLanes {
                         Collectors.groupingBy(
                                 ClientCall::client, TreeMap::new, Collectors.toList()))
                 .forEach((client, calls) -> lanes.add(clients.operations(client, calls)));
-        lanes.add(clients.throughput());
-        lanes.add(clients.latency());
         return lanes;
+    }
+
+    /// Throughput and latency; empty if there are no operations.
+    static List<Lane> charts(ProgramRun run) {
+        var clients = new ClientLanes(run);
+        return run.calls().isEmpty() ? List.of() : List.of(clients.throughput(), clients.latency());
     }
 
     static String ink(Status status) {

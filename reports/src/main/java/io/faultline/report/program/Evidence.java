@@ -2,6 +2,7 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.text.Quantity;
 
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,9 @@ import java.util.Optional;
 /// @param faults the faults that began before the failure and took effect
 /// @param warnings exceptions and warnings between the first fault and the failure
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
+/// @param discarded what the crashes before the failure discarded from the disks
+/// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
+///   the same dump
 public record Evidence(
         String check,
         String finding,
@@ -35,15 +39,31 @@ public record Evidence(
         Lines losses,
         Lines faults,
         Lines warnings,
-        Lines threads) {
+        Lines threads,
+        Optional<Lines> discarded,
+        Optional<HostStacks> dump) {
 
     /// @param entry its index in the trace
     /// @param host empty for a fault
     /// @param text has several lines if it includes a stack trace
-    public record Line(int entry, SimTime time, String host, String text) {}
+    public record Line(int entry, SimTime time, String host, String text) {
+
+        /// The line as the representative of further ones.
+        Line withSimilar(int others) {
+            return others == 0
+                    ? this
+                    : new Line(
+                            entry,
+                            time,
+                            host,
+                            text + " (and " + Quantity.count(others) + " similar)");
+        }
+    }
 
     /// @param omitted how many more there are
-    public record Lines(List<Line> lines, int omitted) {}
+    public record Lines(List<Line> lines, int omitted) {
+        static final Lines NONE = new Lines(List.of(), 0);
+    }
 
     /// @param to the end of the run if the operation was still pending
     /// @param witness whether its response failed the check
@@ -60,6 +80,7 @@ public record Evidence(
     List<Section> sections() {
         return List.of(
                         new Section("Faults during and after the missing writes", losses),
+                        new Section("Discarded by crashes", discarded.orElse(Lines.NONE)),
                         new Section("Lines that mention " + String.join(" or ", values), mentions),
                         new Section("Threads", threads),
                         new Section("Faults before the failure", faults),

@@ -2,6 +2,7 @@ package io.faultline.report.program;
 
 import io.faultline.report.html.Html;
 import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.text.Quantity;
 
 import java.util.List;
@@ -10,12 +11,18 @@ import java.util.function.IntPredicate;
 /// Formats [Evidence] as HTML. It needs the style sheet `program.css`.
 public final class EvidenceHtml {
 
-    private final Evidence evidence;
+    /// The bytes for all thread dumps together.
+    private static final int DUMP_BYTES = 1_000_000;
+
+    /// The bytes for one list of lines.
+    private static final int LIST_BYTES = 30_000;
+
+    private final List<String> values;
     private final IntPredicate isInLog;
     private final Html html;
 
-    private EvidenceHtml(Evidence evidence, IntPredicate isInLog, Html html) {
-        this.evidence = evidence;
+    private EvidenceHtml(List<String> values, IntPredicate isInLog, Html html) {
+        this.values = values;
         this.isInLog = isInLog;
         this.html = html;
     }
@@ -27,17 +34,24 @@ public final class EvidenceHtml {
 
     /// @param isInLog whether the document's log has a line for a trace index, to link to
     static void write(List<Evidence> all, IntPredicate isInLog, Html html) {
+        int dumps = (int) all.stream().filter(it -> it.dump().isPresent()).count();
         for (int i = 0; i < all.size(); i++) {
             var evidence = all.get(i);
             html.write(
                     "<details class=\"card evidence\"%s><summary><code>%s</code> at %s</summary>\n",
                     i == 0 ? " open" : "", evidence.check(), Timestamps.at(evidence.time()));
-            new EvidenceHtml(evidence, isInLog, html).write();
+            new EvidenceHtml(evidence.values(), isInLog, html).write(evidence);
+            evidence.dump().ifPresent(dump -> HostStacksHtml.write(dump, DUMP_BYTES / dumps, html));
             html.raw("</details>\n");
         }
     }
 
-    private void write() {
+    /// Writes a titled list of lines.
+    static void section(String title, Lines lines, Html html) {
+        new EvidenceHtml(List.of(), _ -> false, html).section(title, lines);
+    }
+
+    private void write(Evidence evidence) {
         evidence.witness()
                 .ifPresentOrElse(
                         line -> lines("quote", List.of(line)),
@@ -46,34 +60,44 @@ public final class EvidenceHtml {
             html.raw("<h3>Operations <small>bars show order, not duration</small></h3>\n");
             new OperationDiagram(evidence).write(html);
         }
-        for (var section : evidence.sections()) {
-            html.element("h3", section.title());
-            lines("plain", section.content().lines());
-            if (section.content().omitted() > 0) {
-                html.write(
-                        "<p class=\"note\">… and %s more.</p>\n",
-                        Quantity.count(section.content().omitted()));
-            }
-        }
+        evidence.sections().forEach(section -> section(section.title(), section.content()));
         if (evidence.faults().lines().isEmpty()) {
             html.raw("<p class=\"note\">No fault took effect before the failure.</p>\n");
         }
     }
 
-    private void lines(String style, List<Line> lines) {
+    private void section(String title, Lines content) {
+        html.element("h3", title);
+        int omitted = content.omitted() + lines("plain", content.lines());
+        if (omitted > 0) {
+            html.write("<p class=\"note\">… and %s more.</p>\n", Quantity.count(omitted));
+        }
+    }
+
+    /// @return the number of lines that did not fit
+    private int lines(String style, List<Line> lines) {
         html.write("<div class=\"lines %s\">\n", style);
+        int left = LIST_BYTES;
+        int omitted = 0;
         for (var line : lines) {
+            var text = Html.part();
+            highlight(line.text(), values, text);
+            if (Excerpts.bytes(text) > left) {
+                omitted++;
+                continue;
+            }
+            left -= Excerpts.bytes(text);
             html.raw("<div><time>");
             if (isInLog.test(line.entry())) {
                 html.write("<a href=\"#l%s\">%s</a>", line.entry(), Timestamps.at(line.time()));
             } else {
                 html.text(Timestamps.at(line.time()));
             }
-            html.write("</time><b>%s</b><span>", line.host());
-            highlight(line.text(), evidence.values(), html);
-            html.raw("</span></div>\n");
+            html.write("</time><b>%s</b>", line.host());
+            html.raw("<span>" + text + "</span></div>\n");
         }
         html.raw("</div>\n");
+        return omitted;
     }
 
     /// Writes text in which the values are marked.

@@ -2,7 +2,12 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.invariant.Invariants;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
@@ -14,10 +19,13 @@ import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.Evidence.Operation;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -32,6 +40,7 @@ final class EvidenceSearch {
     private static final int CONCURRENT_FAULTS = 3;
     private static final int FAULTS = 25;
     private static final String BREAKS = "breaks ";
+    private static final String PROGRAMS_UP = "eventually programs-up";
 
     /// A word that begins with a letter and contains a digit, such as `order-15`.
     private static final Pattern IDENTIFIER =
@@ -41,7 +50,14 @@ final class EvidenceSearch {
     private final Judgement check;
     private final Optional<Anomaly> anomaly;
     private final Optional<Trace.Entry> witness;
+    private final Optional<HostStacks> dump;
     private final SimTime time;
+    private final List<ClientCall> calls;
+    private final Mentions mentions;
+    private final SimTime focus;
+    private final MentioningLines mentioned;
+    private final Warnings warnings;
+    private final Threads threads;
     private Optional<Line> quoted = Optional.empty();
 
     private EvidenceSearch(ProgramRun run, Judgement check) {
@@ -52,18 +68,40 @@ final class EvidenceSearch {
                 anomaly.map(Anomaly::entry)
                         .or(() -> check.witness().stream().boxed().findFirst())
                         .map(run.trace()::get);
-        time = witness.map(Trace.Entry::time).orElse(run.end());
+        dump = dump();
+        time =
+                witness.map(Trace.Entry::time)
+                        .or(() -> dump.map(HostStacks::time))
+                        .orElse(run.end());
+        calls = anomaly.map(this::callsOf).orElseGet(this::writesInLine);
+        mentions = mentions();
+        focus = focus();
+        mentioned = new MentioningLines(mentions, focus, detection());
+        warnings = new Warnings(firstFault(), time, focus);
+        threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
     }
 
     static List<Evidence> in(ProgramRun run, Verdict verdict) {
-        return verdict.judgements().stream()
-                .filter(EvidenceSearch::hasEvidence)
-                .sorted(
-                        Comparator.comparing((Judgement it) -> it.answer() != Answer.VIOLATED)
-                                .thenComparingInt(it -> it.witness().orElse(Integer.MAX_VALUE)))
-                .limit(CHECKS)
-                .map(check -> new EvidenceSearch(run, check).collect())
-                .toList();
+        var searches =
+                verdict.judgements().stream()
+                        .filter(EvidenceSearch::hasEvidence)
+                        .sorted(
+                                Comparator.comparing(
+                                                (Judgement it) -> it.answer() != Answer.VIOLATED)
+                                        .thenComparingInt(
+                                                it -> it.witness().orElse(Integer.MAX_VALUE)))
+                        .limit(CHECKS)
+                        .map(check -> new EvidenceSearch(run, check))
+                        .toList();
+        if (!searches.isEmpty()) {
+            MergedLog.read(run, line -> searches.forEach(search -> search.read(line)));
+        }
+        var evidence = new ArrayList<Evidence>();
+        var dumped = new HashSet<SimTime>();
+        for (var search : searches) {
+            evidence.add(search.evidence(search.dump.filter(it -> dumped.add(it.time()))));
+        }
+        return List.copyOf(evidence);
     }
 
     private static boolean hasEvidence(Judgement check) {
@@ -84,39 +122,49 @@ final class EvidenceSearch {
                 : Optional.empty();
     }
 
-    private Evidence collect() {
-        var calls = anomaly.map(this::callsOf).orElseGet(this::writesInLine);
-        var mentions = mentions(calls);
-        var losses = anomaly.map(it -> LostWrites.of(it, run)).orElse(new Lines(List.of(), 0));
-        var focus = focus(calls);
-        var mentioned = new MentioningLines(mentions, focus, detection(calls));
-        var warnings = new Warnings(firstFault(), time, focus);
-        var threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
-        MergedLog.read(
-                run,
-                line -> {
-                    if (anomaly.isEmpty() && isWitness(line.entry())) {
-                        quoted = Optional.of(line.excerpt(0));
-                    } else {
-                        warnings.read(line);
-                    }
-                    mentioned.read(line);
-                    threads.read(line);
-                });
+    /// The thread dump for a check that a hang can fail.
+    private Optional<HostStacks> dump() {
+        var dumps = run.dumps();
+        if (witness.isPresent()) {
+            return switch (witness.get().what()) {
+                case ThreadDeadlock _ -> dumps.atDeadlock();
+                case ThreadStuck _, ProgramHung _ -> dumps.atEnd();
+                default -> Optional.empty();
+            };
+        }
+        if (check.name().equals(PROGRAMS_UP)) {
+            return dumps.atDeadline().or(dumps::atEnd);
+        }
+        return dumps.atEnd().filter(_ -> check.concern() != Concern.THRESHOLD);
+    }
+
+    private void read(LogLine line) {
+        if (anomaly.isEmpty() && isWitness(line.entry())) {
+            quoted = Optional.of(line.excerpt(0));
+        } else {
+            warnings.read(line);
+        }
+        mentioned.read(line);
+        threads.read(line);
+    }
+
+    private Evidence evidence(Optional<HostStacks> shownDump) {
         return new Evidence(
                 check.name(),
-                Quantity.inMilliseconds(check.remark()),
+                Quantity.inMilliseconds(Excerpts.sentence(check.remark())),
                 time,
                 focus,
                 quoted,
                 calls.stream().map(this::operation).toList(),
-                concurrentFaults(calls),
+                concurrentFaults(),
                 mentions.values().stream().map(Excerpts::line).toList(),
                 mentioned.lines(),
-                losses,
-                faults(focus),
+                anomaly.map(it -> LostWrites.of(it, run)).orElse(Lines.NONE),
+                faults(),
                 warnings.lines(threads.lines()),
-                threads.lines());
+                threads.lines(),
+                new DiscardedWrites(run, mentions, calls).until(time, focus),
+                shownDump);
     }
 
     private boolean isWitness(int entry) {
@@ -124,7 +172,7 @@ final class EvidenceSearch {
     }
 
     /// When the operation began that revealed the failure, or else the time of the failure.
-    private SimTime detection(List<ClientCall> calls) {
+    private SimTime detection() {
         return calls.stream()
                 .map(this::operation)
                 .filter(Operation::witness)
@@ -151,17 +199,30 @@ final class EvidenceSearch {
 
     private static boolean writesValueIn(String line, ClientCall call) {
         return call.written()
-                .filter(value -> new Mentions(List.of(value), call.object()).in(line).isPresent())
+                .filter(value ->
+                        new Mentions(List.of(value), call.object()).valueIn(line).isPresent())
                 .isPresent();
     }
 
+    /// The forbidden line, or the message of the exception.
     private Optional<String> printed() {
-        return witness.map(Trace.Entry::what)
-                .filter(Printed.class::isInstance)
-                .map(it -> Excerpts.line(it.toString()));
+        return witness.map(entry ->
+                        switch (entry.what()) {
+                            case Printed it -> it.line();
+                            case UncaughtException it -> message(it.exception());
+                            case AssertionFailed it -> message(it.exception());
+                            default -> "";
+                        })
+                .map(Excerpts::line)
+                .filter(text -> !text.isEmpty());
     }
 
-    private Mentions mentions(List<ClientCall> calls) {
+    private static String message(String exception) {
+        int colon = exception.indexOf(':');
+        return colon < 0 ? "" : exception.substring(colon + 1);
+    }
+
+    private Mentions mentions() {
         if (!calls.isEmpty()) {
             var values =
                     anomaly.map(Anomaly::values)
@@ -182,8 +243,15 @@ final class EvidenceSearch {
                 .orElse(Mentions.NONE);
     }
 
-    /// The end of the last write that is involved, or else the failure itself.
-    private SimTime focus(List<ClientCall> calls) {
+    /// The end of the last write that is involved, or else the failure itself. If no event shows
+    /// the failure, it is the last fault.
+    private SimTime focus() {
+        if (witness.isEmpty()) {
+            return earlierFaults()
+                    .map(InjectedFault::from)
+                    .reduce((_, later) -> later)
+                    .orElse(time);
+        }
         return calls.stream()
                 .filter(call -> call.written().isPresent())
                 .map(run::end)
@@ -207,7 +275,7 @@ final class EvidenceSearch {
     }
 
     /// Of the faults that overlap the span of the calls, those closest to a write.
-    private List<Fault> concurrentFaults(List<ClientCall> calls) {
+    private List<Fault> concurrentFaults() {
         if (calls.isEmpty()) {
             return List.of();
         }
@@ -215,13 +283,13 @@ final class EvidenceSearch {
         var to = calls.stream().map(run::end).max(Comparator.naturalOrder()).orElseThrow();
         return earlierFaults()
                 .filter(fault -> fault.distance(from, to) == 0)
-                .sorted(Comparator.comparingLong(fault -> distance(fault, calls)))
+                .sorted(Comparator.comparingLong(this::distance))
                 .limit(CONCURRENT_FAULTS)
                 .map(it -> new Fault(it.toString(), it.from(), it.to().orElse(run.end())))
                 .toList();
     }
 
-    private long distance(InjectedFault fault, List<ClientCall> calls) {
+    private long distance(InjectedFault fault) {
         return calls.stream()
                 .filter(call -> call.written().isPresent())
                 .mapToLong(call -> fault.distance(run.time(call.begin()), run.end(call)))
@@ -233,7 +301,7 @@ final class EvidenceSearch {
         return earlierFaults().map(InjectedFault::from).findFirst().orElse(SimTime.ZERO);
     }
 
-    private Lines faults(SimTime focus) {
+    private Lines faults() {
         var faults = new Nearest<Line>(focus, FAULTS);
         earlierFaults()
                 .forEach(fault -> {

@@ -13,31 +13,69 @@ public final class EvidenceText {
 
     private static final int TIME = 10;
 
+    /// The number of stacks of each host that are shown with their frames.
+    private static final int FULL_STACKS = 2;
+
     private EvidenceText() {}
 
     /// @param limit the maximum number of entries in each list
     public static List<String> lines(Evidence evidence, int limit) {
         var text = new ArrayList<String>();
         evidence.witness()
-                .ifPresent(line -> {
-                    text.addAll(List.of("", "Witness"));
-                    add(new Lines(List.of(line), 0), evidence.focus(), limit, text);
-                });
+                .ifPresent(line ->
+                        text.addAll(
+                                section(
+                                        "Witness",
+                                        new Lines(List.of(line), 0),
+                                        evidence.focus(),
+                                        limit)));
         if (!evidence.operations().isEmpty()) {
             text.addAll(List.of("", "Operations"));
             text.addAll(new OperationDiagram(evidence).text());
         }
         for (var section : evidence.sections()) {
-            text.addAll(List.of("", section.title()));
-            add(section.content(), evidence.focus(), limit, text);
+            text.addAll(section(section.title(), section.content(), evidence.focus(), limit));
         }
         if (evidence.faults().lines().isEmpty()) {
             text.addAll(List.of("", "No fault took effect before the failure."));
         }
+        evidence.dump().ifPresent(dump -> add(dump, limit, text));
         return text;
     }
 
-    private static void add(Lines lines, SimTime focus, int limit, List<String> text) {
+    private static void add(HostStacks dump, int limit, List<String> text) {
+        text.addAll(
+                List.of(
+                        "",
+                        "Thread dumps at "
+                                + Timestamps.at(dump.time())
+                                + " (explain.html has all frames)"));
+        for (var host : dump.hosts()) {
+            text.add("  " + host.name() + ": " + host.summary());
+            int omitted = host.omitted();
+            for (int i = 0; i < host.stacks().size(); i++) {
+                var stack = host.stacks().get(i);
+                if (i >= limit) {
+                    omitted += stack.count();
+                } else if (i < FULL_STACKS || stack.waitsForLock()) {
+                    text.add("    " + stack.title());
+                    stack.frames().stream().limit(limit).forEach(it -> text.add("        " + it));
+                    if (stack.frames().size() > limit) {
+                        text.add("        …");
+                    }
+                } else {
+                    text.add("    " + stack.title() + " " + stack.place());
+                }
+            }
+            if (omitted > 0) {
+                text.add("    … and " + Quantity.count(omitted, "more thread"));
+            }
+        }
+    }
+
+    /// An empty line, the title, and the lines that are closest to the focus.
+    static List<String> section(String title, Lines lines, SimTime focus, int limit) {
+        var text = new ArrayList<>(List.of("", title));
         var shown = new Nearest<Line>(focus, limit);
         lines.lines().forEach(line -> shown.add(line.time(), line));
         int width = lines.lines().stream().mapToInt(it -> it.host().length()).max().orElse(0);
@@ -52,6 +90,7 @@ public final class EvidenceText {
         if (omitted > 0) {
             text.add(" ".repeat(TIME + 2) + "… and " + Quantity.count(omitted) + " more");
         }
+        return text;
     }
 
     static String row(SimTime time, String host, int width, String text) {

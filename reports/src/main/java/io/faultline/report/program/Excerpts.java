@@ -4,18 +4,22 @@ import io.faultline.report.text.Printable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.regex.Pattern;
 
 /// Shortens program output, which may be megabytes per line.
-final class Excerpts {
+public final class Excerpts {
 
     /// The number of characters of a line that are shown.
     static final int LINE = 320;
 
+    private static final int SENTENCE = 1_000;
     private static final int NAMED = 6;
-    private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*+");
 
     private Excerpts() {}
+
+    /// Shortens a finding, which may quote the message of an exception.
+    public static String sentence(String text) {
+        return text.length() <= SENTENCE ? text : text.substring(0, boundary(text, SENTENCE)) + "…";
+    }
 
     static String line(String text) {
         return around(text, 0);
@@ -34,11 +38,6 @@ final class Excerpts {
                 + (to < text.length() ? "…" : "");
     }
 
-    /// The same text for all lines that differ only in their numbers.
-    static String withoutNumbers(String line) {
-        return NUMBER.matcher(line).replaceAll("0");
-    }
-
     private static int boundary(String text, int index) {
         boolean splitsPair = index < text.length() && Character.isLowSurrogate(text.charAt(index));
         return splitsPair ? index - 1 : index;
@@ -50,7 +49,8 @@ final class Excerpts {
         return names.size() <= NAMED ? named : named + " and " + (names.size() - NAMED) + " more";
     }
 
-    static int bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length;
+    /// The size of text or markup in UTF-8.
+    public static int bytes(Object text) {
+        return text.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 }

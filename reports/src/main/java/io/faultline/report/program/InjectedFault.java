@@ -116,6 +116,11 @@ final class InjectedFault {
                 .collect(Collectors.joining(" | "));
     }
 
+    /// Its position in the scenario.
+    int number() {
+        return fault.fault();
+    }
+
     String kind() {
         return fault.kind();
     }

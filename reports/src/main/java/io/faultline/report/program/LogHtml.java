@@ -8,7 +8,7 @@ import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.text.Quantity;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,7 +20,30 @@ final class LogHtml {
 
     private static final int LINES = 12_000;
 
+    /// A line that is short enough to retain.
+    private record Row(LogLine line, boolean isShortened) {
+        static Row of(LogLine line, List<String> values) {
+            int mention =
+                    values.stream()
+                            .mapToInt(value -> Mentions.find(line.text(), value, 0))
+                            .filter(at -> at >= 0)
+                            .findFirst()
+                            .orElse(0);
+            var text = Excerpts.around(line.text(), mention);
+            return new Row(
+                    new LogLine(
+                            line.entry(),
+                            line.time(),
+                            line.host(),
+                            line.level(),
+                            line.source(),
+                            text),
+                    line.text().length() > Excerpts.LINE);
+        }
+    }
+
     private final ProgramRun run;
+    private final Set<Integer> cited;
     private final List<String> values;
     private final SimTime focus;
     private final SortedMap<Integer, String> rows = new TreeMap<>();
@@ -38,23 +61,23 @@ final class LogHtml {
                         .findFirst()
                         .or(() -> run.faults().stream().map(InjectedFault::from).findFirst())
                         .orElse(SimTime.ZERO);
-        var cited = cited(evidence);
-        var quoted = new Nearest<LogLine>(focus, LINES);
-        var events = new Nearest<LogLine>(focus, LINES);
-        var problems = new Nearest<LogLine>(focus, LINES);
-        var others = new Nearest<LogLine>(focus, LINES);
+        cited = cited(evidence);
+        var quoted = new Nearest<Row>(focus, LINES);
+        var events = new Nearest<Row>(focus, LINES);
+        var problems = new Nearest<Row>(focus, LINES);
+        var others = new Nearest<Row>(focus, LINES);
         MergedLog.read(
                 run,
                 line -> {
                     total++;
-                    if (cited.containsKey(line.entry())) {
-                        quoted.add(line.time(), line);
+                    if (cited.contains(line.entry())) {
+                        quoted.addLazily(line.time(), () -> Row.of(line, values));
                     } else if (line.level().isProblem()) {
-                        problems.add(line.time(), line);
+                        problems.addLazily(line.time(), () -> Row.of(line, values));
                     } else if (line.source() == Source.EVENT) {
-                        events.add(line.time(), line);
+                        events.addLazily(line.time(), () -> Row.of(line, values));
                     } else {
-                        others.add(line.time(), line);
+                        others.addLazily(line.time(), () -> Row.of(line, values));
                     }
                 });
         // No class of lines may crowd out the later ones, but each may use what they leave.
@@ -64,18 +87,20 @@ final class LogHtml {
         Stream.of(others, problems, events).forEach(lines -> take(lines, budget, LINES));
     }
 
-    private static Map<Integer, Line> cited(List<Evidence> evidence) {
+    private static Set<Integer> cited(List<Evidence> evidence) {
         return evidence.stream()
                 .flatMap(it ->
                         Stream.concat(
                                 it.witness().stream(),
                                 it.sections().stream()
                                         .flatMap(section -> section.content().lines().stream())))
-                .collect(Collectors.toMap(Line::entry, line -> line, (first, _) -> first));
+                .map(Line::entry)
+                .collect(Collectors.toSet());
     }
 
-    private void take(Nearest<LogLine> lines, int maxBytes, int maxRows) {
-        for (var line : lines.nearestFirst()) {
+    private void take(Nearest<Row> lines, int maxBytes, int maxRows) {
+        for (var kept : lines.nearestFirst()) {
+            var line = kept.line();
             if (rows.containsKey(line.entry())) {
                 continue;
             }
@@ -86,7 +111,7 @@ final class LogHtml {
             }
             rows.put(line.entry(), row);
             bytes += size;
-            shortened += line.text().length() > Excerpts.LINE ? 1 : 0;
+            shortened += kept.isShortened() ? 1 : 0;
         }
     }
 
@@ -99,13 +124,12 @@ final class LogHtml {
                 line.source() == Source.EVENT ? " event" : "",
                 Timestamps.at(line.time()),
                 line.host());
-        int mention =
+        var marked =
                 values.stream()
-                        .mapToInt(value -> Mentions.find(line.text(), value, 0))
-                        .filter(at -> at >= 0)
-                        .findFirst()
-                        .orElse(0);
-        EvidenceHtml.highlight(Excerpts.around(line.text(), mention), values, html);
+                        .filter(value ->
+                                Mentions.isDistinctive(value) || cited.contains(line.entry()))
+                        .toList();
+        EvidenceHtml.highlight(line.text(), marked, html);
         html.raw("</span></div>\n");
         return html.toString();
     }
@@ -143,6 +167,7 @@ final class LogHtml {
                     Quantity.count(shortened, "line"), Excerpts.LINE);
         }
         html.raw("Lines in italics are events, not program output.");
-        html.raw(" <code>events.ndjson</code> contains every line in full.</p>\n");
+        html.raw(" The full output is in <a href=\"hosts/merged.log\">hosts/merged.log</a>");
+        html.raw(" and, for each start, beside it; <code>faultline logs</code> filters it.</p>\n");
     }
 }

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Relates the writes that a read lacks to faults: those that were active at every acknowledgement,
-/// and the first crash, kill or wipe after each. This is an order in time; the trace does not
-/// record where a write was stored.
+/// and the first crash, kill or wipe after each. This is only an order in time; [DiscardedWrites]
+/// shows what a crash removed from a disk.
 final class LostWrites {
 
     private static final int SHOWN = 12;

@@ -29,14 +29,15 @@ final class MentioningLines {
 
     void read(LogLine line) {
         if (line.source() != Source.EVENT) {
-            mentions.in(line.text()).ifPresent(position -> add(line.excerpt(position)));
+            mentions.valueIn(line.text())
+                    .ifPresent(value -> add(line.excerpt(Mentions.find(line.text(), value, 0))));
         }
     }
 
     private void add(Line line) {
         if (line.time().isBefore(detection)
                 || seen.size() < SHOWN
-                        && seen.add(List.of(line.host(), Excerpts.withoutNumbers(line.text())))) {
+                        && seen.add(List.of(line.host(), LogTemplate.of(line.text())))) {
             kept.add(line.time(), line);
         } else {
             repeated++;

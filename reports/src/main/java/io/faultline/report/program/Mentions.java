@@ -1,7 +1,7 @@
 package io.faultline.report.program;
 
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 
 /// Finds values in log lines as whole words, so that `order-1` does not match `order-15`.
 ///
@@ -13,16 +13,19 @@ record Mentions(List<String> values, String object) {
     /// Shorter values, such as `3`, occur by coincidence.
     private static final int DISTINCTIVE = 5;
 
-    /// The position of a value in a line. A short value counts only if the line also names the
-    /// object.
-    OptionalInt in(String line) {
+    /// The first of the values that a line contains. A short value counts only if the line also
+    /// names the object.
+    Optional<String> valueIn(String line) {
         for (var value : values) {
-            int at = find(line, value, 0);
-            if (at >= 0 && (value.length() >= DISTINCTIVE || followsObject(line, value))) {
-                return OptionalInt.of(at);
+            if (isDistinctive(value) ? find(line, value, 0) >= 0 : followsObject(line, value)) {
+                return Optional.of(value);
             }
         }
-        return OptionalInt.empty();
+        return Optional.empty();
+    }
+
+    static boolean isDistinctive(String value) {
+        return value.length() >= DISTINCTIVE;
     }
 
     private boolean followsObject(String line, String value) {

@@ -24,6 +24,7 @@ import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.course.Strike;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Assertion;
 
 import java.util.HashMap;
@@ -74,8 +75,7 @@ final class MergedLog {
             }
             case ProgramObserved it -> program(entry, it);
             case ConnectionFailed it -> event(entry, LogLevel.WARN, describe(it));
-            case NodeCrashed _ ->
-                    event(entry, LogLevel.INFO, HostState.after(entry, run).description());
+            case NodeCrashed _ -> event(entry, LogLevel.INFO, crash(entry));
             case NodeStopped _ -> event(entry, LogLevel.INFO, "stopped");
             case NodePaused _ -> event(entry, LogLevel.INFO, "paused");
             case NodeResumed _ -> event(entry, LogLevel.INFO, "resumed");
@@ -84,7 +84,9 @@ final class MergedLog {
         };
     }
 
-    private LogLine output(Trace.Entry entry, String line) {
+    private LogLine output(Trace.Entry entry, String raw) {
+        // A colour code would otherwise be part of the next word, and hide a value.
+        var line = raw.indexOf('\u001b') < 0 ? raw : Printable.of(raw);
         var host = entry.actor();
         boolean continues =
                 line.startsWith("\t")
@@ -102,6 +104,17 @@ final class MergedLog {
                 level,
                 continues ? Source.CONTINUATION : Source.OUTPUT,
                 Assertion.in(line).map(Object::toString).orElse(line));
+    }
+
+    private String crash(Trace.Entry entry) {
+        return HostState.after(entry, run).description()
+                + run.diskLosses().stream()
+                        .filter(it ->
+                                it.time().equals(entry.time())
+                                        && it.host().equals(LogLine.host(entry)))
+                        .findFirst()
+                        .map(loss -> "; " + DiscardedWrites.summary(loss))
+                        .orElse("");
     }
 
     private static LogLine program(Trace.Entry entry, ProgramObserved what) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Supplier;
 
 /// Keeps a bounded number of items: those closest in time to a focus.
 final class Nearest<T> {
@@ -25,6 +26,11 @@ final class Nearest<T> {
     }
 
     void add(SimTime time, T value) {
+        addLazily(time, () -> value);
+    }
+
+    /// Computes the item only if it is kept.
+    void addLazily(SimTime time, Supplier<T> value) {
         long distance = Math.abs(time.nanos() - focus.nanos());
         added++;
         if (kept.size() == capacity) {
@@ -33,7 +39,7 @@ final class Nearest<T> {
             }
             kept.remove();
         }
-        kept.add(new Item<>(distance, added, value));
+        kept.add(new Item<>(distance, added, value.get()));
     }
 
     List<T> nearestFirst() {

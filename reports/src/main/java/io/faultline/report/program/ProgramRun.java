@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Parting;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.verdict.Verdict;
 
@@ -21,16 +22,26 @@ public final class ProgramRun {
     private final SimTime end;
     private final List<Parting> cuts;
     private final Optional<Roles> roles;
+    private final List<DiskLoss> diskLosses;
+    private final HangDumps dumps;
     private final SortedSet<String> hosts = new TreeSet<>();
     private final List<InjectedFault> faults;
     private List<ClientCall> calls;
 
     /// @param cuts how the network was cut
-    public ProgramRun(Trace trace, SimTime end, List<Parting> cuts, Optional<Roles> roles) {
+    public ProgramRun(
+            Trace trace,
+            SimTime end,
+            List<Parting> cuts,
+            Optional<Roles> roles,
+            List<DiskLoss> diskLosses,
+            HangDumps dumps) {
         this.trace = trace;
         this.end = end;
         this.cuts = List.copyOf(cuts);
         this.roles = roles;
+        this.diskLosses = List.copyOf(diskLosses);
+        this.dumps = dumps;
         trace.only(ProgramStarted.class).forEach(entry -> hosts.add(entry.actor()));
         faults = InjectedFault.in(trace, hosts, cuts);
     }
@@ -54,6 +65,14 @@ public final class ProgramRun {
 
     Optional<Roles> roles() {
         return roles;
+    }
+
+    List<DiskLoss> diskLosses() {
+        return diskLosses;
+    }
+
+    HangDumps dumps() {
+        return dumps;
     }
 
     SortedSet<String> hosts() {

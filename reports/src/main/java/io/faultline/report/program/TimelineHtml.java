@@ -14,7 +14,8 @@ import java.util.List;
 final class TimelineHtml {
 
     private static final int HOST_BYTES = 350_000;
-    private static final int CLIENT_BYTES = 700_000;
+    private static final int CLIENT_BYTES = 450_000;
+    private static final int CHART_BYTES = 250_000;
     private static final int CONNECTION_BYTES = 250_000;
     private static final int LANES = 100;
 
@@ -51,6 +52,7 @@ final class TimelineHtml {
         TimeAxis.write(run.end(), html);
         boolean isMerged = lanes(HostLanes.of(run, evidence), HOST_BYTES);
         isMerged |= lanes(ClientLanes.of(run), CLIENT_BYTES);
+        isMerged |= lanes(ClientLanes.charts(run), CHART_BYTES);
         var connections = ConnectionLanes.of(run);
         if (!connections.isEmpty()) {
             html.write(

@@ -3,22 +3,21 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
-import io.faultline.report.text.Quantity;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Summarises the warnings and errors in a period. Lines of one host that differ only in their
-/// numbers count as one.
+/// Summarises the warnings and errors in a period. Lines of one host with the same [LogTemplate]
+/// count as one.
 final class Warnings {
 
     private static final int SHOWN = 15;
     private static final int DISTINCT = 10_000;
 
     /// @param line the member that is closest to the focus
-    private record Group(LogLine line, int count) {}
+    private record Group(Line line, int count) {}
 
     private final Map<List<String>, Group> groups = new LinkedHashMap<>();
     private final SimTime from;
@@ -36,9 +35,9 @@ final class Warnings {
         if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
         }
-        var key = List.of(line.host(), Excerpts.withoutNumbers(Excerpts.line(line.text())));
+        var key = List.of(line.host(), LogTemplate.of(line.text()));
         if (groups.size() < DISTINCT || groups.containsKey(key)) {
-            groups.merge(key, new Group(line, 1), this::merge);
+            groups.merge(key, new Group(line.excerpt(0), 1), this::merge);
         } else {
             ungrouped++;
         }
@@ -62,19 +61,9 @@ final class Warnings {
                 .forEach(group -> nearest.add(group.line().time(), group));
         return new Lines(
                 nearest.inOrder().stream()
-                        .map(Warnings::line)
+                        .map(group -> group.line().withSimilar(group.count() - 1))
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList(),
                 nearest.omitted() + ungrouped);
-    }
-
-    private static Line line(Group group) {
-        var line = group.line();
-        var similar =
-                group.count() == 1
-                        ? ""
-                        : " (and " + Quantity.count(group.count() - 1) + " similar)";
-        return new Line(
-                line.entry(), line.time(), line.host(), Excerpts.line(line.text()) + similar);
     }
 }

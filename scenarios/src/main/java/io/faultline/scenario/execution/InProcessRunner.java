@@ -51,6 +51,7 @@ public final class InProcessRunner implements Runner {
         var alteration = options.alteration();
         var simulation = ready.simulation;
         var memory = new MemoryWatch(simulation);
+        var hangs = new HangWatch(scenario, simulation, ready.world);
         var failure = Optional.<SimulationException>empty();
         Ended ended;
         try {
@@ -58,7 +59,10 @@ public final class InProcessRunner implements Runner {
             alteration.reroll().ifPresent(reroll -> reroll(simulation, reroll));
             ended =
                     AbortWatch.of(scenario)
-                            .run(simulation, end -> stops.runUntil(end, simulation, ready.world));
+                            .run(
+                                    simulation,
+                                    hangs.around(
+                                            end -> stops.runUntil(end, simulation, ready.world)));
         } catch (SimulationException broken) {
             failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
             ended =
@@ -78,7 +82,8 @@ public final class InProcessRunner implements Runner {
                 failure,
                 memory.exhausted(),
                 ready.world.truth().partings(),
-                HostDisks.of(ready.world).losses());
+                HostDisks.of(ready.world).losses(),
+                hangs.finish(ended.outcome()));
     }
 
     @Override

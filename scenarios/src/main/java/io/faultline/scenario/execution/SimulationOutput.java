@@ -6,6 +6,7 @@ import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Parting;
 import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.report.program.HangDumps;
 
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 /// @param memory how memory was short, if that ended it
 /// @param partings how the network was cut
 /// @param diskLosses what each power failure discarded from the disk of a program, in order
+/// @param dumps the thread dumps of programs that may hang
 public record SimulationOutput(
         Trace trace,
         String fingerprint,
@@ -37,7 +39,8 @@ public record SimulationOutput(
         Optional<SimulationException> failure,
         Optional<Shortage> memory,
         List<Parting> partings,
-        List<DiskLoss> diskLosses) {
+        List<DiskLoss> diskLosses,
+        HangDumps dumps) {
 
     /// Memory was full.
     ///
@@ -58,7 +61,8 @@ public record SimulationOutput(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                HangDumps.NONE);
     }
 
     public SimulationOutput {

@@ -6,6 +6,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.model.Guest;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
+import io.faultline.report.program.HostStacks;
 
 import java.util.List;
 import java.util.TreeMap;
@@ -30,6 +31,19 @@ public record ThreadDump(SimTime at, List<Host> hosts) {
             hosts.put(name, new Host(name, state(guest.host()), threads));
         }
         return new ThreadDump(at, List.copyOf(hosts.values()));
+    }
+
+    /// The dump for a witness, in which identical stacks are grouped.
+    HostStacks grouped() {
+        return HostStacks.grouped(at, hosts.stream().map(ThreadDump::stacks).toList());
+    }
+
+    private static HostStacks.Host stacks(Host host) {
+        var stacks =
+                host.threads().stream()
+                        .map(it -> HostStacks.Stack.of(it.name(), it.state(), it.stack()))
+                        .toList();
+        return new HostStacks.Host(host.name(), host.state(), stacks, 0);
     }
 
     private static String state(Node host) {

@@ -7,8 +7,10 @@ import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.ProgramObserved.Printed;
 
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,6 +37,46 @@ public record Alignment(
         }
     }
 
+    /// The observations of a run that have no counterpart yet. Programs may print millions of
+    /// lines, in order of time, so only those of the current instant are held.
+    private static final class Unmatched {
+        private final Map<Mark, Integer> events = new HashMap<>(); // looked up, never iterated
+        private final Iterator<Trace.Entry> output;
+        private Map<Mark, Integer> lines = new HashMap<>(); // looked up, never iterated
+        private SimTime instant = SimTime.ZERO;
+        private Optional<Trace.Entry> next;
+
+        Unmatched(Trace trace) {
+            trace.except(Printed.class).forEach(it -> events.merge(Mark.of(it), 1, Integer::sum));
+            output = trace.only(Printed.class).iterator();
+            next = read();
+        }
+
+        private Optional<Trace.Entry> read() {
+            return output.hasNext() ? Optional.of(output.next()) : Optional.empty();
+        }
+
+        /// Matches an entry of the other run, if possible.
+        boolean take(Trace.Entry entry) {
+            var marks = entry.what() instanceof Printed ? linesAt(entry.time()) : events;
+            var mark = Mark.of(entry);
+            return marks.containsKey(mark) && marks.merge(mark, -1, Integer::sum) >= 0;
+        }
+
+        private Map<Mark, Integer> linesAt(SimTime time) {
+            if (time.isAfter(instant)) {
+                instant = time;
+                lines = new HashMap<>();
+            }
+            for (; next.isPresent() && !next.get().time().isAfter(instant); next = read()) {
+                if (next.get().time().equals(instant)) {
+                    lines.merge(Mark.of(next.get()), 1, Integer::sum);
+                }
+            }
+            return lines;
+        }
+    }
+
     /// Compares a run with the same run without a fault.
     static Alignment of(
             int fault,
@@ -42,8 +84,7 @@ public record Alignment(
             SortedMap<String, Long> drawnWith,
             Trace without,
             SortedMap<String, Long> drawnWithout) {
-        Map<Mark, Integer> left = new HashMap<>(); // looked up, never iterated
-        without.forEach(entry -> left.merge(Mark.of(entry), 1, Integer::sum));
+        var left = new Unmatched(without);
         var follows = new boolean[with.size()];
         long recurring = 0;
         long independent = 0;
@@ -54,7 +95,7 @@ public record Alignment(
                 continue;
             }
             independent++;
-            if (left.merge(Mark.of(entry), -1, Integer::sum) >= 0) {
+            if (left.take(entry)) {
                 recurring++;
             }
         }

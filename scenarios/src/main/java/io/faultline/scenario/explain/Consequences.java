@@ -2,6 +2,7 @@ package io.faultline.scenario.explain;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.report.program.LogDifference;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,11 +109,42 @@ public record Consequences(
     public record Edge(int from, boolean joint) {}
 
     /// How far the run without a fault goes along with the run.
-    public record FaultAlignment(int fault, Alignment alignment) {}
+    ///
+    /// @param node the number of the fault's node
+    /// @param log the lines that appear only with the fault; empty for a model
+    public record FaultAlignment(
+            int fault, int node, Alignment alignment, Optional<LogDifference> log) {}
 
     public Consequences {
         nodes = List.copyOf(nodes);
         alignments = List.copyOf(alignments);
+    }
+
+    /// The log lines that appear only with each fault that the failure depends on.
+    List<LogDifference> logsOfCauses() {
+        var failure = nodes.getLast();
+        return alignments.stream()
+                .filter(of ->
+                        failure.later().contains(of.node())
+                                || failure.causes().stream()
+                                        .anyMatch(edge -> edge.from() == of.node()))
+                .flatMap(of -> of.log().stream())
+                .toList();
+    }
+
+    /// A warning for each run of programs that differed before its removed fault began.
+    List<String> earlyDivergences() {
+        return alignments.stream()
+                .filter(of -> of.log().isPresent())
+                .filter(of ->
+                        of.alignment()
+                                .diverged()
+                                .filter(at -> at.isBefore(nodes.get(of.node()).time()))
+                                .isPresent())
+                .map(of ->
+                        "warning: the run without fault %s differs before that fault begins, so the comparison is unreliable; run check --determinism"
+                                .formatted(of.fault()))
+                .toList();
     }
 
     /// The latest cause of a node, under which it stands in a tree.

@@ -223,7 +223,9 @@ final class Counterfactuals {
         var alignments = new ArrayList<FaultAlignment>();
         for (int id = 0; id < planned.size() && !single.isEmpty(); id++) {
             for (var alignment : single.get(id).alignment()) {
-                alignments.add(new FaultAlignment(planned.get(id).number(), alignment));
+                alignments.add(
+                        new FaultAlignment(
+                                planned.get(id).number(), id, alignment, single.get(id).log()));
             }
         }
         return new Consequences(

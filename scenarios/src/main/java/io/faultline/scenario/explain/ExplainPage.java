@@ -39,7 +39,13 @@ public record ExplainPage(ExplainReport report) {
     public String html() {
         var explanation = report.explanation();
         var name = explanation.run().scenario();
-        return Html.page("why: " + name + " – Faultline", Optional.empty(), this::fill);
+        var style =
+                Html.resource("report.css")
+                        + (explanation.scenario().programs().isPresent()
+                                ? Html.resource("program.css")
+                                : "");
+        return Html.page(
+                "why: " + name + " – Faultline", style, List.of(), Optional.empty(), this::fill);
     }
 
     private void fill(Html html) {
@@ -52,6 +58,8 @@ public record ExplainPage(ExplainReport report) {
                 .ifPresent(consequences -> {
                     section("Causes and effects", html);
                     tree(consequences, html);
+                    consequences.earlyDivergences().forEach(it -> html.element("p", it));
+                    consequences.logsOfCauses().forEach(log -> log.write(html));
                     numbers(consequences, html);
                 });
         explanation

@@ -3,6 +3,7 @@ package io.faultline.scenario.explain;
 import io.faultline.kernel.Trace;
 import io.faultline.report.Narration;
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.program.LogDifference;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.explain.Consequences.FaultAlignment;
 import io.faultline.scenario.explain.Consequences.What;
@@ -46,6 +47,8 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                     text.addAll(rounded(consequences.tree()));
                     text.add("");
                     text.addAll(rounded(numbers(consequences)));
+                    text.addAll(consequences.earlyDivergences());
+                    consequences.logsOfCauses().forEach(log -> text.addAll(log.text(lines)));
                 });
         explanation
                 .noReturn()
@@ -332,7 +335,8 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                                         .with("independent", of.alignment().independent())
                                         .with("streamsAlike", of.alignment().alike())
                                         .with("streams", of.alignment().streams())
-                                        .with("diverged", of.alignment().diverged()));
+                                        .with("diverged", of.alignment().diverged())
+                                        .with("onlyWithFault", of.log().map(LogDifference::lines)));
         return new JsonObject()
                 .with("nodes", nodes)
                 .with("reproduction", consequences.reproduction())

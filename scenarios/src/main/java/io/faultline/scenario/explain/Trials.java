@@ -2,6 +2,7 @@ package io.faultline.scenario.explain;
 
 import io.faultline.kernel.Trace;
 import io.faultline.report.diagnosis.Service;
+import io.faultline.report.program.LogDifference;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Run;
@@ -14,6 +15,7 @@ import io.faultline.scenario.program.OwnCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,11 +39,13 @@ public final class Trials {
     /// @param losses who lost service in it
     /// @param same whether it ended as the run that is to be explained did
     /// @param alignment how far it goes along with that run, if one fault was left out
+    /// @param log the lines of programs that it lacks, if one fault was left out
     record Trial(
             List<Failure> failures,
             List<Service.Loss> losses,
             boolean same,
-            List<Alignment> alignment) {}
+            List<Alignment> alignment,
+            Optional<LogDifference> log) {}
 
     /// @param engine where the runs are made
     public Trials(Scenario scenario, Subject subject, LocalEngine engine) {
@@ -108,7 +112,10 @@ public final class Trials {
                                         original.drawn(),
                                         trace,
                                         again.drawn()))
-                        : List.of());
+                        : List.of(),
+                oneFault
+                        ? original.run().result().linesOnlyWith(left.first(), again.run().result())
+                        : Optional.empty());
     }
 
     /// A run as comparisons see it.

@@ -2,6 +2,8 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.campaign.Fields;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,5 +84,188 @@ class ExplainProgramsTest {
                                         at("why"))
                                 .out())
                 .contains("Causes and effects");
+    }
+
+    private String scenario(String program, String rest) throws IOException {
+        Files.writeString(directory.resolve("App.java"), program);
+        return Files.writeString(
+                        directory.resolve("app.yaml"),
+                        "apiVersion: faultline/v2\nname: app\n" + rest)
+                .toString();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aCounterfactualIsIdenticalUpToItsFaultAndNamesTheLinesThatItLacks() throws IOException {
+        var file =
+                scenario(
+                        """
+                        class App {
+                            static void main() throws Exception {
+                                while (true) {
+                                    var before = java.time.Instant.now();
+                                    Thread.sleep(100 + new java.util.Random().nextInt(50));
+                                    var now = java.time.Instant.now();
+                                    IO.println(now + " tick " + java.util.UUID.randomUUID());
+                                    if (now.isAfter(before.plusSeconds(1))) {
+                                        IO.println(now + " lease expired");
+                                    }
+                                }
+                            }
+                        }
+                        """,
+                        """
+                        programs: { a: { main: App.java }, b: { like: a } }
+                        phases: { warmup: 1s, chaos: 8s }
+                        faults:
+                          - { at: 1s, for: 500ms, pause: { nodes: [b] } }
+                          - { at: 3s, for: 2s..3s, pause: { nodes: [a] } }
+                        expect: { observed: [{ printed: { line: /expired/ }, count: 0 }] }
+                        """);
+
+        var out = Cli.run("explain", file, "--counterfactual", "--out", at("why")).out();
+
+        assertThat(out)
+                .contains(
+                        "without fault 0: identical up to 2.000s",
+                        "without fault 1: identical up to 4.000s")
+                .containsPattern("only with fault 1: pause of a\n.* a .* lease expired\n\n")
+                .doesNotContain("only with fault 0", "warning");
+        assertThat(directory.resolve("why/explain.html")).content().contains("lease expired");
+        assertThat(directory.resolve("why/explain.json")).content().contains("onlyWithFault");
+    }
+
+    /// The server blocks before it listens again after a restart, and the client waits for it.
+    private static final String HANGS =
+            """
+            import java.net.*;
+            import java.nio.file.*;
+
+            class App {
+                static void main(String[] args) throws Exception {
+                    if (args.length > 0) {
+                        for (int i = 0; i < 4; i++) {
+                            new Thread(App::idle, "idle-" + i).start();
+                        }
+                        return;
+                    }
+                    if (Files.exists(Path.of("lock"))) {
+                        awaitLock();
+                    }
+                    Files.writeString(Path.of("lock"), "");
+                    IO.println(new Object().hashCode());
+                    new ServerSocket(80).accept();
+                }
+
+                static void awaitLock() throws Exception {
+                    Thread.sleep(5000);
+                }
+
+                static void idle() {
+                    while (true) {
+                        java.util.concurrent.locks.LockSupport.parkNanos(1_000_000_000);
+                    }
+                }
+            }
+            """;
+
+    private static final String RESTART =
+            """
+            programs: { server: { main: App.java }, client: { like: server, arguments: [x] } }
+            phases: { chaos: 3s, quiet: 8s }
+            faults: [{ at: 1s, for: 1s, kill: { nodes: [server] } }]
+            """;
+
+    @Test
+    void aMissedDeadlineHasTheStacksOfAllHostsAndTheSameFingerprint() throws IOException {
+        var late =
+                scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 2s }] }");
+        Cli.run("run", late, "--out", at("late"));
+
+        assertThat(Cli.run("explain", at("late"), "--out", at("why")).out())
+                .containsSubsequence(
+                        "Thread dumps at 5.000s",
+                        "client: up, 4 threads",
+                        "\"idle-0\", \"idle-1\", \"idle-2\" and 1 more: TIMED_WAITING",
+                        "server: up, 1 thread",
+                        "App.awaitLock(App.java:");
+
+        var timely =
+                scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 7s }] }");
+        assertThat(Cli.run("run", timely, "--out", at("timely")).code()).isZero();
+        assertThat(fingerprint("timely")).isEqualTo(fingerprint("late"));
+    }
+
+    private String fingerprint(String results) throws IOException {
+        return Fields.read(Files.readString(directory.resolve(results + "/result.json")))
+                .text("fingerprint");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aProgramThatNeverExitsHasTheStacksAtTheEnd() throws IOException {
+        var file = scenario(HANGS, RESTART + "expect: { observed: [program-exited: { code: 0 }] }");
+        Cli.run("run", file, "--out", at("run"));
+
+        assertThat(directory.resolve("run/report.html"))
+                .content()
+                .containsSubsequence(
+                        "Thread dumps at 11.000s", "App.idle(", "ServerSocket.accept(");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aDeadlockHasTheStacksOfAllHostsFromBeforeItsHostWasKilled() throws IOException {
+        var file =
+                scenario(
+                        """
+                        class App {
+                            static final Object X = new Object(), Y = new Object();
+
+                            static void main(String[] args) throws Exception {
+                                if (args.length == 0) {
+                                    new Thread(() -> lock(X, Y), "other").start();
+                                    lock(Y, X);
+                                }
+                                Thread.sleep(99_000);
+                            }
+
+                            static void lock(Object first, Object second) {
+                                synchronized (first) {
+                                    java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
+                                    synchronized (second) {}
+                                }
+                            }
+                        }
+                        """,
+                        """
+                        programs: { a: { main: App.java }, b: { like: a, arguments: [x] } }
+                        phases: { chaos: 15s }
+                        faults: [{ at: 12s, kill: { nodes: [a] } }]
+                        """);
+        Cli.run("run", file, "--out", at("run"));
+
+        assertThat(Cli.run("explain", at("run"), "--out", at("why")).out())
+                .containsSubsequence(
+                        "Thread dumps at 10.000s", "held by \"other\"", "b: up, 1 thread");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aLostEntryLeadsToTheWriteThatACrashDiscarded() {
+        Cli.run(
+                "run",
+                "../docs/examples/applications/my-service/my-service.yaml",
+                "--out",
+                at("run"));
+
+        assertThat(Cli.run("explain", at("run"), "--out", at("why")).out())
+                .containsPattern(
+                        "lost write of bytes \\S+ \"(writer-\\S+)\\\\n\", made at \\S+ contains"
+                                + " \\1\n");
     }
 }

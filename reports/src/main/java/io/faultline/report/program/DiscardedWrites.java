@@ -1,0 +1,145 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.model.runtime.disk.DiskLoss.Change;
+import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Lists what the crashes before a failure discarded from the disks. Writes that contain a value of
+/// the witness come first, then those made while a client was writing such a value.
+final class DiscardedWrites {
+
+    private static final int CRASHES = 5;
+    private static final int CHANGES = 3;
+
+    /// The escapes in [LostWrite#data], which would otherwise be part of the next word.
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|.)");
+
+    /// How a change relates to the witness, the closest first.
+    private enum Relation {
+        CONTAINS,
+        DURING,
+        NONE
+    }
+
+    private record Related(Change change, Relation relation, String note) {}
+
+    /// @param closest the changes to show
+    private record Crash(DiskLoss loss, List<Related> closest) {
+        Relation relation() {
+            return closest.isEmpty() ? Relation.NONE : closest.getFirst().relation();
+        }
+    }
+
+    private final ProgramRun run;
+    private final Mentions mentions;
+    private final List<ClientCall> writes;
+
+    /// @param calls the operations of the witness
+    DiscardedWrites(ProgramRun run, Mentions mentions, List<ClientCall> calls) {
+        this.run = run;
+        this.mentions = mentions;
+        writes = calls.stream().filter(call -> call.written().isPresent()).toList();
+    }
+
+    /// One entry for each crash up to the failure; empty if there was none.
+    Optional<Lines> until(SimTime failure, SimTime focus) {
+        var losses = run.diskLosses().stream().filter(it -> !it.time().isAfter(failure)).toList();
+        var shown =
+                losses.stream()
+                        .map(this::crash)
+                        .sorted(
+                                Comparator.comparing(Crash::relation)
+                                        .thenComparing(it -> it.loss().changes().isEmpty())
+                                        .thenComparingLong(it ->
+                                                Math.abs(it.loss().time().nanos() - focus.nanos())))
+                        .limit(CRASHES)
+                        .map(this::line)
+                        .sorted(Comparator.comparing(Line::time))
+                        .toList();
+        return Optional.of(new Lines(shown, losses.size() - shown.size()))
+                .filter(_ -> !shown.isEmpty());
+    }
+
+    private Crash crash(DiskLoss loss) {
+        var all = loss.changes().stream().map(this::related).toList();
+        var best = all.stream().map(Related::relation).min(Comparator.naturalOrder());
+        return new Crash(
+                loss,
+                all.stream()
+                        .filter(it -> it.relation() == best.orElseThrow())
+                        .limit(CHANGES)
+                        .toList());
+    }
+
+    private Related related(Change change) {
+        var call = change.madeAt().flatMap(this::writeAt);
+        if (change instanceof LostWrite write) {
+            var data = ESCAPE.matcher(write.data()).replaceAll(" ");
+            // A short value can occur by coincidence, unless its write was in progress.
+            var value =
+                    mentions.valueIn(data)
+                            .or(() ->
+                                    call.flatMap(ClientCall::written)
+                                            .filter(it -> Mentions.find(data, it, 0) >= 0));
+            if (value.isPresent()) {
+                return new Related(change, Relation.CONTAINS, "; contains " + value.get());
+            }
+        }
+        return call.map(it -> new Related(change, Relation.DURING, ", during " + it))
+                .orElseGet(() -> new Related(change, Relation.NONE, ""));
+    }
+
+    private Optional<ClientCall> writeAt(SimTime time) {
+        return writes.stream()
+                .filter(call ->
+                        !time.isBefore(run.time(call.begin())) && !time.isAfter(run.end(call)))
+                .findFirst();
+    }
+
+    private Line line(Crash crash) {
+        var loss = crash.loss();
+        var text = new ArrayList<String>();
+        var file = "; see hosts/%s/crash-%s.txt".formatted(loss.host(), loss.crash());
+        text.add(
+                "crash "
+                        + loss.crash()
+                        + " "
+                        + summary(loss)
+                        + (crash.closest().isEmpty() ? "" : file));
+        for (var related : crash.closest()) {
+            var made = related.change().madeAt().map(at -> ", made at " + Timestamps.at(at));
+            text.add("\t" + Excerpts.line(related.change() + made.orElse("") + related.note()));
+        }
+        return new Line(entry(loss), loss.time(), loss.host(), String.join("\n", text));
+    }
+
+    /// For example `discarded 12 unsynced changes`.
+    static String summary(DiskLoss loss) {
+        long count = loss.changes().size() + loss.omitted();
+        return "discarded " + (count == 0 ? "nothing" : Quantity.count(count, "unsynced change"));
+    }
+
+    /// The event in which the host went down; a kill may precede the power failure.
+    private int entry(DiskLoss loss) {
+        int last = Trace.NO_CAUSE;
+        for (var entry : run.trace().only(NodeCrashed.class)) {
+            if (LogLine.host(entry).equals(loss.host()) && !entry.time().isAfter(loss.time())) {
+                last = entry.index();
+            }
+        }
+        return last;
+    }
+}

@@ -1,0 +1,128 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The thread dumps of all hosts at one time. Threads of a host with identical stacks are grouped.
+///
+/// @param hosts sorted by name
+public record HostStacks(SimTime time, List<Host> hosts) {
+
+    /// The characters of all frames together, shared equally among the hosts.
+    private static final int CHARACTERS = 800_000;
+
+    private static final int FRAMES = 256;
+    private static final int NAMES = 3;
+
+    /// @param state `up`, `paused` or `down`
+    /// @param omitted the number of threads whose stacks did not fit
+    public record Host(String name, String state, List<Stack> stacks, int omitted) {
+
+        /// For example `up, 12 threads`.
+        String summary() {
+            int threads = omitted + stacks.stream().mapToInt(Stack::count).sum();
+            return state
+                    + ", "
+                    + (threads == 0 ? "not running" : Quantity.count(threads, "thread"));
+        }
+    }
+
+    /// @param threads the names of the oldest threads that have this stack
+    /// @param count the number of threads that have it
+    /// @param state the name of their [Thread.State]
+    /// @param frames frames and locks, innermost first
+    public record Stack(List<String> threads, int count, String state, List<String> frames) {
+
+        private static final List<String> JDK = List.of("at java.", "at jdk.", "at sun.");
+
+        /// The stack of one thread.
+        public static Stack of(String thread, Thread.State state, List<String> frames) {
+            return new Stack(List.of(thread), 1, state.name(), frames);
+        }
+
+        private Stack and(Stack same) {
+            var names = Stream.concat(threads.stream(), same.threads.stream()).limit(NAMES);
+            return new Stack(names.toList(), count + same.count, state, frames);
+        }
+
+        private Stack printable() {
+            var shown = new ArrayList<>(frames.stream().limit(FRAMES).map(Excerpts::line).toList());
+            if (frames.size() > FRAMES) {
+                shown.add("… and " + Quantity.count(frames.size() - FRAMES) + " more");
+            }
+            return new Stack(threads.stream().map(Excerpts::line).toList(), count, state, shown);
+        }
+
+        /// Whether a frame belongs to the program or one of its libraries.
+        static boolean isOwn(String frame) {
+            return frame.startsWith("at ") && JDK.stream().noneMatch(frame::startsWith);
+        }
+
+        boolean waitsForLock() {
+            return !frames.isEmpty() && frames.getFirst().startsWith("- waiting to lock");
+        }
+
+        /// Threads that wait for a lock are the most telling, and idle pool threads the least.
+        private int rank() {
+            if (waitsForLock()) {
+                return 0;
+            }
+            if (threads.contains("main")) {
+                return 1;
+            }
+            return frames.stream().anyMatch(Stack::isOwn) ? 2 : 3;
+        }
+
+        /// For example `"a", "b", "c" and 7 more: WAITING`.
+        String title() {
+            var names = String.join(", ", threads.stream().map(it -> '"' + it + '"').toList());
+            int more = count - threads.size();
+            return names
+                    + (more == 0 ? "" : " and " + Quantity.count(more) + " more")
+                    + ": "
+                    + state;
+        }
+
+        /// The innermost frame outside the JDK, or else the innermost one.
+        String place() {
+            return Stream.concat(
+                            frames.stream().filter(Stack::isOwn),
+                            frames.stream().filter(frame -> frame.startsWith("at ")))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    /// Groups, sorts and bounds the stacks of hosts that list each thread separately.
+    public static HostStacks grouped(SimTime time, List<Host> hosts) {
+        int budget = CHARACTERS / Math.max(1, hosts.size());
+        return new HostStacks(time, hosts.stream().map(host -> grouped(host, budget)).toList());
+    }
+
+    private static Host grouped(Host host, int budget) {
+        var groups = new LinkedHashMap<List<Object>, Stack>();
+        host.stacks().forEach(it -> groups.merge(List.of(it.state(), it.frames()), it, Stack::and));
+        var kept = new ArrayList<Stack>();
+        int left = budget;
+        int omitted = 0;
+        for (var group :
+                groups.values().stream().sorted(Comparator.comparingInt(Stack::rank)).toList()) {
+            var stack = group.printable();
+            int size =
+                    stack.title().length() + stack.frames().stream().mapToInt(String::length).sum();
+            if (size <= left) {
+                left -= size;
+                kept.add(stack);
+            } else {
+                omitted += stack.count();
+            }
+        }
+        return new Host(host.name(), host.state(), kept, omitted);
+    }
+}

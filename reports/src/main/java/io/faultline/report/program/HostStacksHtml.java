@@ -1,0 +1,64 @@
+package io.faultline.report.program;
+
+import io.faultline.report.html.Html;
+import io.faultline.report.program.HostStacks.Host;
+import io.faultline.report.program.HostStacks.Stack;
+import io.faultline.report.text.Quantity;
+
+/// Formats thread dumps as HTML: one line for each stack, which expands to its frames.
+final class HostStacksHtml {
+
+    /// Hosts with more stacks than this begin collapsed.
+    private static final int OPEN = 12;
+
+    private HostStacksHtml() {}
+
+    /// @param budget the bytes for its stacks, shared equally among the hosts
+    static void write(HostStacks dump, int budget, Html html) {
+        html.write(
+                "<h3>Thread dumps at %s <small>identical stacks are grouped</small></h3>\n",
+                Timestamps.at(dump.time()));
+        dump.hosts().forEach(host -> write(host, budget / dump.hosts().size(), html));
+    }
+
+    private static void write(Host host, int budget, Html html) {
+        if (host.stacks().isEmpty() && host.omitted() == 0) {
+            html.write("<p class=\"dump\"><b>%s</b>: %s</p>\n", host.name(), host.summary());
+            return;
+        }
+        boolean isOpen =
+                host.stacks().size() <= OPEN
+                        || host.stacks().stream().anyMatch(Stack::waitsForLock);
+        html.write(
+                "<details class=\"dump\"%s><summary><b>%s</b>: %s</summary>\n",
+                isOpen ? " open" : "", host.name(), host.summary());
+        int left = budget;
+        int omitted = host.omitted();
+        for (var stack : host.stacks()) {
+            var markup = markup(stack);
+            if (Excerpts.bytes(markup) <= left) {
+                left -= Excerpts.bytes(markup);
+                html.raw(markup);
+            } else {
+                omitted += stack.count();
+            }
+        }
+        if (omitted > 0) {
+            html.write(
+                    "<p class=\"note\">Omitted: %s; <code>replay --dump-at</code> prints"
+                            + " all.</p>\n",
+                    Quantity.count(omitted, "thread"));
+        }
+        html.raw("</details>\n");
+    }
+
+    private static String markup(Stack stack) {
+        var html = Html.part();
+        html.write(
+                "<details%s><summary><b>%s</b> %s</summary><pre>",
+                stack.waitsForLock() ? " open" : "", stack.title(), stack.place());
+        stack.frames().forEach(frame -> html.text(frame + "\n"));
+        html.raw("</pre></details>\n");
+        return html.toString();
+    }
+}

@@ -1,0 +1,96 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.html.Html;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.program.LogLine.Source;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The log lines that a run has with a fault, but not without it. Lines count as the same if they
+/// have the same [LogTemplate], whichever host prints them.
+///
+/// @param fault a description, such as `fault 0: pause of db`
+/// @param lines the first line of each template
+public record LogDifference(String fault, Lines lines) {
+
+    private static final int SHOWN = 50;
+    private static final int DISTINCT = 10_000;
+
+    private record Group(Line first, boolean isProblem, int count) {}
+
+    /// Compares a run with the same run without a fault that began in it.
+    ///
+    /// @param fault its position in the scenario
+    public static LogDifference of(int fault, ProgramRun with, ProgramRun without) {
+        var first =
+                with.faults().stream().filter(it -> it.number() == fault).findFirst().orElseThrow();
+        var groups = templates(with, first.entry());
+        MergedLog.read(
+                without,
+                line -> {
+                    if (!groups.isEmpty() && counts(line)) {
+                        groups.remove(LogTemplate.of(line.text()));
+                    }
+                });
+        var shown =
+                groups.values().stream()
+                        .sorted(Comparator.comparing(group -> !group.isProblem()))
+                        .limit(SHOWN)
+                        .map(group -> group.first().withSimilar(group.count() - 1))
+                        .sorted(Comparator.comparingInt(Line::entry))
+                        .toList();
+        return new LogDifference(first.toString(), new Lines(shown, groups.size() - shown.size()));
+    }
+
+    private static Map<String, Group> templates(ProgramRun run, int after) {
+        var groups = new LinkedHashMap<String, Group>();
+        MergedLog.read(
+                run,
+                line -> {
+                    if (line.entry() > after && counts(line)) {
+                        var template = LogTemplate.of(line.text());
+                        var group = groups.get(template);
+                        if (group != null) {
+                            groups.put(
+                                    template,
+                                    new Group(group.first, group.isProblem, group.count + 1));
+                        } else if (groups.size() < DISTINCT) {
+                            groups.put(template, new Group(line.excerpt(0), line.isProblem(), 1));
+                        }
+                    }
+                });
+        return groups;
+    }
+
+    /// Stack frames add nothing to their exception, and most events only restate the fault.
+    private static boolean counts(LogLine line) {
+        return line.source() == Source.OUTPUT
+                || line.isProblem()
+                || line.text().startsWith("Caused by: ");
+    }
+
+    private String title() {
+        return (lines.lines().isEmpty() ? "No log line appears" : "Log lines that appear")
+                + " only with "
+                + fault;
+    }
+
+    /// Lines for a terminal.
+    ///
+    /// @param limit the maximum number of log lines; the earliest are shown
+    public List<String> text(int limit) {
+        return EvidenceText.section(title(), lines, SimTime.ZERO, limit);
+    }
+
+    /// Writes a card. It needs the style sheet `program.css`.
+    public void write(Html html) {
+        html.raw("<div class=\"card evidence\">");
+        EvidenceHtml.section(title(), lines, html);
+        html.raw("</div>\n");
+    }
+}

@@ -1,0 +1,59 @@
+package io.faultline.report.program;
+
+import java.util.Locale;
+import java.util.Set;
+
+/// Reduces a log line to its constant text, so that lines from one logging statement are equal.
+///
+/// A word that contains a digit is variable: a timestamp, number, address, identifier or numbered
+/// thread. So are the names of months and weekdays in dates. Punctuation and padding are dropped.
+final class LogTemplate {
+
+    private static final int LENGTH = 240;
+
+    private static final Set<String> DATES =
+            Set.of(
+                    "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun AM PM"
+                            .split(" "));
+
+    /// A short number after one of these words names an outcome, as in `status 503`.
+    private static final Set<String> OUTCOMES = Set.of("code", "status");
+
+    private static final int OUTCOME_DIGITS = 3;
+
+    private LogTemplate() {}
+
+    static String of(String line) {
+        var template = new StringBuilder();
+        var previous = "";
+        int start = 0;
+        for (int i = 0; i <= line.length() && template.length() < LENGTH; i++) {
+            if (i < line.length() && isWordPart(line.charAt(i))) {
+                continue;
+            }
+            if (i > start) {
+                var word = line.substring(start, i);
+                if (isConstant(word, previous)) {
+                    template.append(word, 0, Math.min(word.length(), LENGTH)).append(' ');
+                }
+                previous = word;
+            }
+            start = i + 1;
+        }
+        return template.toString();
+    }
+
+    private static boolean isWordPart(char c) {
+        return c == '-' || c == '_' || Character.isLetterOrDigit(c);
+    }
+
+    private static boolean isConstant(String word, String previous) {
+        for (int i = 0; i < word.length(); i++) {
+            if (Character.isDigit(word.charAt(i))) {
+                return word.length() <= OUTCOME_DIGITS
+                        && OUTCOMES.contains(previous.toLowerCase(Locale.ROOT));
+            }
+        }
+        return !DATES.contains(word);
+    }
+}

@@ -1,0 +1,122 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.Outcome.Ending;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.model.World;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.ThreadStuck;
+import io.faultline.report.goal.ProgramsUp;
+import io.faultline.report.program.HangDumps;
+import io.faultline.report.program.HostStacks;
+import io.faultline.scenario.Eventually;
+import io.faultline.scenario.Scenario;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Takes thread dumps of all hosts when a run of programs shows signs of a hang. A dump is neither
+/// an event nor an observation, so it does not change the run.
+final class HangWatch {
+
+    private static final ProgramsUp UP = new ProgramsUp();
+
+    private final Scenario scenario;
+    private final Simulation simulation;
+    private final World world;
+    private Optional<SimTime> deadline = Optional.empty();
+    private Optional<HostStacks> atDeadlock = Optional.empty();
+    private Optional<HostStacks> atDeadline = Optional.empty();
+
+    HangWatch(Scenario scenario, Simulation simulation, World world) {
+        this.scenario = scenario;
+        this.simulation = simulation;
+        this.world = world;
+        if (scenario.programs().isPresent()) {
+            deadline =
+                    scenario.expect().eventually().stream()
+                            .filter(HangWatch::isProgramsUp)
+                            .flatMap(it -> it.within().limit().stream())
+                            .map(endOfChaos()::plus)
+                            .min(Comparator.naturalOrder());
+            simulation.listen(entry -> {
+                if (entry.what() instanceof ThreadDeadlock && atDeadlock.isEmpty()) {
+                    atDeadlock = dump(entry.time());
+                }
+            });
+        }
+    }
+
+    private static boolean isProgramsUp(Eventually expected) {
+        return expected.goal().equals(UP.name());
+    }
+
+    private SimTime endOfChaos() {
+        return scenario.phases().parts().quiet();
+    }
+
+    /// Wraps a function that advances the simulation, so that it stops at the deadline on the way.
+    Function<SimTime, Outcome> around(Function<SimTime, Outcome> runUntil) {
+        return end -> {
+            var due = deadline.filter(end::isAfter);
+            if (due.isPresent()) {
+                deadline = Optional.empty();
+                var outcome = runUntil.apply(due.get());
+                if (!isComplete(outcome)) {
+                    return outcome;
+                }
+                if (!UP.holds(simulation.trace())) {
+                    atDeadline = dump(due.get());
+                }
+            }
+            return runUntil.apply(end);
+        };
+    }
+
+    private static boolean isComplete(Outcome outcome) {
+        return outcome.ending() == Ending.END_TIME || outcome.ending() == Ending.EXHAUSTED;
+    }
+
+    /// The dumps of the finished run. After an early end, a thread may still be running, so no
+    /// further dump is taken.
+    HangDumps finish(Outcome outcome) {
+        if (scenario.programs().isEmpty()) {
+            return HangDumps.NONE;
+        }
+        return new HangDumps(
+                atDeadlock,
+                atDeadline.filter(_ -> !isDeadlineDeferred()),
+                isComplete(outcome) && mayHang() ? dump(outcome.clock()) : Optional.empty());
+    }
+
+    /// A fault that outlasts the chaos phase defers the deadline.
+    private boolean isDeadlineDeferred() {
+        for (var healed : simulation.trace().only(FaultHealed.class)) {
+            if (healed.time().isAfter(endOfChaos())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The verdict is computed later, in another JVM, so this anticipates the checks that a hang
+    /// fails.
+    private boolean mayHang() {
+        var trace = simulation.trace();
+        var expect = scenario.expect();
+        return trace.has(ThreadStuck.class)
+                || trace.has(ProgramHung.class)
+                || expect.eventually().stream()
+                        .anyMatch(it -> !isProgramsUp(it) || !UP.holds(trace))
+                || expect.judge(trace, scenario.phases()).stream()
+                        .anyMatch(finding -> !finding.held() && finding.witness().isEmpty());
+    }
+
+    private Optional<HostStacks> dump(SimTime time) {
+        return Optional.of(ThreadDump.of(time, world).grouped());
+    }
+}
