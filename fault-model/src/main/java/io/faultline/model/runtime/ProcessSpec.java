@@ -1,5 +1,6 @@
 package io.faultline.model.runtime;
 
+import io.faultline.model.Changed;
 import io.faultline.model.Guest;
 import io.faultline.model.OwnActor;
 import io.faultline.model.World;
@@ -26,6 +27,7 @@ import java.util.Optional;
 /// @param stepTime the processor time that a thread uses each time it runs until it blocks
 /// @param enableAssertions whether its `assert` statements are executed
 /// @param runEnds when the run ends, if that is known: its threads are checked a last time then
+/// @param versions the other versions to which a restart can switch, by name
 public record ProcessSpec(
         NodeId node,
         List<Path> classPath,
@@ -39,7 +41,8 @@ public record ProcessSpec(
         int preemptEvery,
         Duration stepTime,
         boolean enableAssertions,
-        Optional<Duration> runEnds)
+        Optional<Duration> runEnds,
+        Map<String, Executable> versions)
         implements OwnActor {
 
     public ProcessSpec {
@@ -50,6 +53,38 @@ public record ProcessSpec(
         if (stepTime.isNegative()) {
             throw new IllegalArgumentException("stepTime must not be negative; got " + stepTime);
         }
+    }
+
+    /// One with a single version.
+    public ProcessSpec(
+            NodeId node,
+            List<Path> classPath,
+            String main,
+            List<String> arguments,
+            Map<String, String> properties,
+            Map<String, String> environment,
+            Optional<Path> folder,
+            Duration starts,
+            Optional<Duration> restartAfter,
+            int preemptEvery,
+            Duration stepTime,
+            boolean enableAssertions,
+            Optional<Duration> runEnds) {
+        this(
+                node,
+                classPath,
+                main,
+                arguments,
+                properties,
+                environment,
+                folder,
+                starts,
+                restartAfter,
+                preemptEvery,
+                stepTime,
+                enableAssertions,
+                runEnds,
+                Map.of());
     }
 
     /// One without assertions, in a run whose end is not known.
@@ -78,7 +113,8 @@ public record ProcessSpec(
                 preemptEvery,
                 stepTime,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     /// One whose threads the seed never interrupts, and whose steps take no time.
@@ -118,6 +154,12 @@ public record ProcessSpec(
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.empty());
+    }
+
+    /// The same program with the code of one of its versions.
+    ProcessSpec in(String version) {
+        var code = versions.get(version);
+        return Changed.in(this, "classPath", code.classPath(), "main", code.main());
     }
 
     @Override
