@@ -103,7 +103,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                 started.add(entry.actor());
             }
         }
-        return programs.programs().keySet().stream()
+        return programs.hosts().stream()
                 .filter(name -> !started.contains(name))
                 .map(name ->
                         new Judgement(
