@@ -58,8 +58,17 @@ public final class FileText {
                 program.get("files").orElse(null) instanceof Mapping own
                         ? program.with("files", changed(own, "folder", places))
                         : changed(program, "files", places);
+        if (files.get("versions").orElse(null) instanceof Mapping versions) {
+            var changed = versions;
+            for (var entry : versions.entries()) {
+                if (entry.value() instanceof Mapping version) {
+                    changed = changed.with(entry.name(), program(version, places));
+                }
+            }
+            files = files.with("versions", changed);
+        }
         return changed(
-                changed(files, "classPath", places),
+                changed(changed(files, "classPath", places), "project", places),
                 "main",
                 main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
     }

@@ -5,6 +5,7 @@ import io.faultline.model.Others;
 import io.faultline.model.Part;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.Executable;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.scenario.format.Literal;
@@ -17,9 +18,13 @@ import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramFiles;
 import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.ProgramVersion;
+import io.faultline.scenario.program.Project;
 import io.faultline.scenario.program.SourceFile;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,6 +143,11 @@ public record Programs(
     private Part part(String name, Phases phases) {
         var settings = whole(name);
         var places = places(settings);
+        var versions = new LinkedHashMap<String, Executable>();
+        for (var version : settings.versionNames()) {
+            var other = settings.in(version);
+            versions.put(version, new Executable(places(other), other.main().orElseThrow()));
+        }
         return new ProcessSpec(
                         new NodeId(name),
                         places,
@@ -151,7 +161,8 @@ public record Programs(
                         preemptEvery.orElse(0),
                         stepTime,
                         enablesAssertions(settings),
-                        Optional.of(Duration.ofNanos(phases.end().nanos())))
+                        Optional.of(Duration.ofNanos(phases.end().nanos())),
+                        versions)
                 .named(name);
     }
 
@@ -195,10 +206,17 @@ public record Programs(
         }
     }
 
+    /// The names of the versions of a program or host, besides the one that it starts with.
+    public List<String> versions(String name) {
+        return whole(name).versionNames();
+    }
+
     /// Why the libraries of a program cannot be resolved, if they cannot.
-    public Optional<String> missing(String name) {
+    ///
+    /// @param version one of its [#versions]; empty for the one that it starts with
+    public Optional<String> missing(String name, Optional<String> version) {
         try {
-            specified(whole(name));
+            specified(whole(name, version));
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
@@ -206,29 +224,44 @@ public record Programs(
     }
 
     /// Why a program cannot begin, as far as that is known before.
-    public Optional<String> mistake(String name) {
-        var settings = whole(name);
-        if (source(name).map(Path::of).filter(Files::notExists).isPresent()) {
+    ///
+    /// @param version one of its [#versions]; empty for the one that it starts with
+    public Optional<String> mistake(String name, Optional<String> version) {
+        if (source(name, version).map(Path::of).filter(Files::notExists).isPresent()) {
             return Optional.empty(); // which is said of the file
         }
         try {
-            places(settings);
+            places(whole(name, version));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // which is said of the class path
         }
         try {
-            var ready = compiled(name);
+            var ready = compiled(name, version);
             return new MainClass(ready.main().orElseThrow(), places(ready)).mistake();
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage()); // It is a source that cannot be compiled.
         }
     }
 
+    private ProgramSettings whole(String name, Optional<String> version) {
+        return version.map(whole(name)::in).orElse(whole(name));
+    }
+
+    /// The version that a program starts with, which has no name, and then its others.
+    public Stream<Optional<String>> allVersions(String name) {
+        return Stream.concat(
+                Stream.of(Optional.empty()), versions(name).stream().map(Optional::of));
+    }
+
     /// The assertions in their code.
     public Assertions assertions() {
         var ready = ready();
         return AssertionCalls.in(
-                ready.programs.values().stream().map(ready::places).map(ClassPath::new).toList());
+                programs.keySet().stream()
+                        .flatMap(name -> allVersions(name).map(it -> ready.whole(name, it)))
+                        .map(ready::places)
+                        .map(ClassPath::new)
+                        .toList());
     }
 
     private static Map<String, String> texts(Map<String, Literal> values) {
@@ -249,9 +282,13 @@ public record Programs(
 
     /// The class path that the scenario specifies for a program, with its libraries.
     private Optional<String> specified(ProgramSettings settings) {
-        var shared = settings.classPath().isPresent() ? List.<String>of() : libraries;
+        var shared = settings.hasOwnCode() ? List.<String>of() : libraries;
         return joined(
-                settings.classPath().or(this::classPath), settings.libraries().orElse(shared));
+                settings.project()
+                        .map(directory -> new Project(Path.of(directory)).module().classPath())
+                        .or(settings::classPath)
+                        .or(this::classPath),
+                settings.libraries().orElse(shared));
     }
 
     private static Optional<String> joined(Optional<String> classPath, List<String> libraries) {
@@ -297,43 +334,84 @@ public record Programs(
     }
 
     private Stream<ProgramInput> inputs(String name) {
-        var settings = whole(name);
-        var classPath = given(settings);
-        return Stream.of(
-                        source(name).stream()
+        return Stream.concat(
+                allVersions(name).flatMap(version -> inputs(name, version)),
+                whole(name).files().flatMap(ProgramFiles::folder).stream()
+                        .map(it -> new ProgramInput("files of " + name, Path.of(it))));
+    }
+
+    private Stream<ProgramInput> inputs(String name, Optional<String> version) {
+        var classPath = given(whole(name, version));
+        var suffix = version.map(" of version %s"::formatted).orElse("");
+        return Stream.concat(
+                        source(name, version).stream()
                                 .flatMap(it ->
                                         new SourceFile(Path.of(it), classPath).used().stream())
                                 .map(file -> new ProgramInput("sources", file)),
-                        ProgramInput.classes(ClassPath.of(classPath, "classPath").places()),
-                        settings.files().flatMap(ProgramFiles::folder).stream()
-                                .map(it -> new ProgramInput("files of " + name, Path.of(it))))
-                .flatMap(inputs -> inputs);
+                        ProgramInput.classes(ClassPath.of(classPath, "classPath").places()))
+                .map(input -> new ProgramInput(input.role() + suffix, input.place()));
     }
 
+    /// A program and its versions, each with a main class and a plain class path.
     private ProgramSettings compiled(String name) {
-        var settings = whole(name);
-        var source = source(name);
-        if (source.isEmpty()) {
-            return settings.libraries().isEmpty()
-                    ? settings
-                    : Changed.in(
-                            settings,
-                            "classPath",
-                            specified(settings),
-                            "libraries",
-                            Optional.empty());
+        var versions = new LinkedHashMap<String, ProgramVersion>();
+        for (var version : versions(name)) {
+            var compiled = compiled(name, Optional.of(version));
+            versions.put(
+                    version,
+                    new ProgramVersion(
+                            compiled.main(),
+                            Optional.empty(),
+                            compiled.classPath(),
+                            Optional.empty()));
         }
-        var compiled = new SourceFile(Path.of(source.get()), given(settings)).compile();
+        return Changed.in(
+                compiled(name, Optional.empty()),
+                "versions",
+                Optional.of(versions).filter(it -> !it.isEmpty()));
+    }
+
+    private ProgramSettings compiled(String name, Optional<String> version) {
+        var settings = whole(name, version);
+        var source =
+                source(name, version)
+                        .map(it -> new SourceFile(Path.of(it), given(settings)).compile());
+        var main =
+                settings.main()
+                        .filter(it -> !isSource(it))
+                        .orElseGet(() -> source.orElseThrow().main());
+        var classPath =
+                source.map(SourceFile.Compiled::classPath)
+                        .or(() -> specified(settings).map(it -> withClients(main, it)))
+                        .orElseGet(Programs::ofCaller);
         return Changed.in(
                 settings,
                 "main",
-                settings.main()
-                        .filter(main -> !isSource(main))
-                        .or(() -> Optional.of(compiled.main())),
+                Optional.of(main),
                 "classPath",
-                Optional.of(compiled.classPath()),
+                Optional.of(classPath),
+                "project",
+                Optional.empty(),
                 "libraries",
                 Optional.empty());
+    }
+
+    /// A build may provide Faultline's Java clients only at compile time.
+    private static String withClients(String main, String classPath) {
+        try {
+            return new MainClass(main, ClassPath.of(classPath, "classPath").places()).lacksClients()
+                    ? classPath + File.pathSeparator + SourceFile.clients()
+                    : classPath;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Optional<String> source(String name, Optional<String> version) {
+        var own =
+                version.map(it -> whole(name).versions().orElseThrow().get(it))
+                        .flatMap(ProgramVersion::main);
+        return own.isPresent() ? own.filter(Programs::isSource) : source(name);
     }
 
     /// The source of its class, or else of that of a program that it is like: unless it has a class
@@ -343,7 +421,7 @@ public record Programs(
         for (var at = Optional.of(name); source.isEmpty() && at.isPresent(); ) {
             var program = programs.get(at.get());
             source = program.main().filter(Programs::isSource);
-            at = program.classPath().isPresent() ? Optional.empty() : program.like();
+            at = program.hasOwnCode() ? Optional.empty() : program.like();
         }
         return source;
     }

@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import io.faultline.model.fault.Fault;
 import io.faultline.model.script.Action;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Overrides;
 import io.faultline.scenario.format.Parameters;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A scenario that is being written in Java. Nothing changes it: whatever adds to it returns
@@ -31,7 +33,13 @@ import java.util.stream.Stream;
 /// they would stand in a file.
 ///
 /// @param tree what was said so far
-public record Sketch(Mapping tree) {
+/// @param file the file that it was read from, to which its paths are relative
+public record Sketch(Mapping tree, Optional<Source> file) {
+
+    /// A scenario whose paths are relative to the working directory.
+    public Sketch(Mapping tree) {
+        this(tree, Optional.empty());
+    }
 
     /// A scenario of which nothing is said but its version and its name.
     static Sketch named(String name, String apiVersion) {
@@ -40,11 +48,14 @@ public record Sketch(Mapping tree) {
                 .put("name", text(name));
     }
 
-    /// A scenario that exists, to be changed: of the catalogue, or a file.
+    /// A scenario that exists, to be changed: of the catalogue, or a file. Paths stay relative to
+    /// that file.
     ///
     /// @throws ScenarioException if it is not YAML
     public static Sketch of(Source source) {
-        return new Sketch(mapping(source.name(), source.text()));
+        return new Sketch(
+                mapping(source.name(), source.text()),
+                Optional.of(source).filter(it -> it.folder().isPresent()));
     }
 
     /// A scenario that exists, to be changed. Nothing in it is left to defaults.
@@ -187,10 +198,21 @@ public record Sketch(Mapping tree) {
     /// The scenario, whole.
     ///
     /// @throws ScenarioException if something is wrong with it, with everything that is; places are
-    ///   those of [#toYaml]
+    ///   those of [#toYaml], unless it is an unchanged file
     public Scenario scenario() {
         return new ScenarioParser(Judge.VOCABULARY)
-                .parse(new Source("toYaml()", toYaml()), Map.of());
+                .parse(
+                        unchangedFile()
+                                .orElseGet(() ->
+                                        new Source(
+                                                "toYaml()",
+                                                toYaml(),
+                                                file.flatMap(Source::folder))),
+                        Map.of());
+    }
+
+    private Optional<Source> unchangedFile() {
+        return file.filter(it -> mapping(it.name(), it.text()).equals(tree));
     }
 
     /// The scenario as a file that says what was said here, and leaves the rest to defaults.
@@ -214,9 +236,10 @@ public record Sketch(Mapping tree) {
         return run(scenario().withSeed(seed));
     }
 
-    private static Run run(Scenario scenario) {
+    private Run run(Scenario scenario) {
+        var name = unchangedFile().map(Source::name).orElse(scenario.name() + ".yaml");
         var replay =
-                "./faultline run %s.yaml --seed %s".formatted(scenario.name(), scenario.seed());
+                "./faultline run %s --seed %s".formatted(ShellWords.quoted(name), scenario.seed());
         return Run.of(scenario, replay, "");
     }
 
@@ -267,7 +290,7 @@ public record Sketch(Mapping tree) {
                         ScenarioParser.FORMER_KEYS,
                         problems);
         complainOf(problems);
-        return new Sketch(changed);
+        return new Sketch(changed, file);
     }
 
     private static Mapping mapping(String name, String text) {

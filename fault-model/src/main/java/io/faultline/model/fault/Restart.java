@@ -9,10 +9,12 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Refusal;
 import io.faultline.model.cluster.Resident;
+import io.faultline.model.cluster.Upgradable;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 
 /// Nodes stop at once, losing what they were doing, and start again from scratch when the time of a
@@ -41,7 +43,12 @@ public record Restart(
                                 "the state that the previous node must reach before the next one"
                                         + " stops",
                         byDefault = "up")
-                Await await)
+                Await await,
+        @Setting(
+                        "the name of the version, from a program's `versions`, that the nodes run"
+                            + " afterwards; their files stay; default: the version that they ran"
+                            + " before")
+                Optional<String> version)
         implements Fault {
 
     private static final long PROBE = Duration.ofMillis(100).toNanos();
@@ -61,6 +68,11 @@ public record Restart(
         if (await == Await.READY && !rolling) {
             throw new IllegalArgumentException("await: ready requires rolling: true");
         }
+    }
+
+    /// A restart that keeps the version.
+    public Restart(Selector nodes, Distribution takes, boolean rolling, Await await) {
+        this(nodes, takes, rolling, await, Optional.empty());
     }
 
     @Override
@@ -121,6 +133,7 @@ public record Restart(
     private void restart(
             Node node, FaultTimers timers, Runnable takesEffect, Effect effect, Runnable next) {
         node.breakDown(takesEffect);
+        version.ifPresent(name -> node.residents(Upgradable.class).forEach(it -> it.install(name)));
         timers.undoAfter(
                 takes.sampleNanos(effect.random("takes/" + node)),
                 () -> {
@@ -144,7 +157,12 @@ public record Restart(
     /// As long as nothing is awaited, that is not mentioned.
     @Override
     public String toString() {
-        return "Restart[nodes=%s, takes=%s, rolling=%s%s]"
-                .formatted(nodes, takes, rolling, await == Await.UP ? "" : ", await=" + await);
+        return "Restart[nodes=%s, takes=%s, rolling=%s%s%s]"
+                .formatted(
+                        nodes,
+                        takes,
+                        rolling,
+                        await == Await.UP ? "" : ", await=" + await,
+                        version.map(", version=%s"::formatted).orElse(""));
     }
 }

@@ -2,7 +2,9 @@ package io.faultline.scenario.check;
 
 import io.faultline.model.Bytes;
 import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.NamedRole;
+import io.faultline.model.fault.Restart;
 import io.faultline.model.fault.Role;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.scenario.Programs;
@@ -12,9 +14,9 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Within;
-import io.faultline.scenario.program.ProgramSettings;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Whether the programs of a scenario can start, and what is asked of them can be known.
@@ -27,6 +29,7 @@ final class ProgramChecks extends Checks {
     @Override
     void check() {
         checkPrograms();
+        checkVersions();
         checkRoles();
         checkSizes();
     }
@@ -50,7 +53,10 @@ final class ProgramChecks extends Checks {
                         bindings.at("programs.libraries", List.class).orElseThrow().place(),
                         mistake));
         if (missing.isEmpty()) {
-            programs.programs().forEach((name, program) -> checkProgram(programs, name, program));
+            for (var name : programs.programs().keySet()) {
+                programs.allVersions(name)
+                        .forEach(version -> checkProgram(programs, name, version));
+            }
         }
         checkActors(programs);
         bindings.all(Within.class).stream()
@@ -62,24 +68,55 @@ final class ProgramChecks extends Checks {
                                         + " 'within: 30s'"));
     }
 
-    private void checkProgram(Programs programs, String name, ProgramSettings program) {
-        var missing = programs.missing(name);
-        if (missing.isPresent()) {
-            report(name, "libraries", missing.get());
-        } else if (program.main().isPresent() || program.libraries().isPresent()) {
-            programs.mistake(name)
-                    .ifPresent(mistake ->
-                            report(
-                                    name,
-                                    program.main().isPresent() ? "main" : "libraries",
-                                    mistake));
+    /// A problem is reported at a setting that causes it, and so only once if it is inherited.
+    private void checkProgram(Programs programs, String name, Optional<String> version) {
+        var path = "programs." + name + version.map(".versions.%s"::formatted).orElse("");
+        var missing = programs.missing(name, version);
+        var keys =
+                missing.isPresent()
+                        ? List.of("libraries")
+                        : List.of("main", "project", "libraries", "classPath");
+        keys.stream()
+                .flatMap(key -> bindings.at(path + "." + key, Object.class).stream())
+                .findFirst()
+                .ifPresent(setting ->
+                        missing.or(() -> programs.mistake(name, version))
+                                .ifPresent(problem -> problems.add(setting.place(), problem)));
+    }
+
+    /// A restart must not switch to a version that a program lacks, or it would test nothing.
+    private void checkVersions() {
+        if (!hasPrograms() && !below("programs.").isEmpty()) {
+            return; // The programs are invalid.
+        }
+        var programs = bindings.at("programs", Programs.class).map(Binding::value);
+        for (var restart : bindings.all(Restart.class)) {
+            var version = bindings.at(restart.path() + ".version", String.class);
+            if (version.isPresent() && programs.isEmpty()) {
+                problems.add(version.get().place(), "'version' requires programs");
+            } else if (version.isPresent()) {
+                checkVersion(programs.get(), restart.value(), version.get());
+            }
         }
     }
 
-    /// Reports a problem at a program's setting. An inherited one is reported where it is written.
-    private void report(String program, String key, String problem) {
-        bindings.at("programs." + program + "." + key, Object.class)
-                .ifPresent(setting -> problems.add(setting.place(), problem));
+    private void checkVersion(Programs programs, Restart restart, Binding<String> version) {
+        var named = restart.nodes().nodes().stream().map(NodeId::name).toList();
+        programs.hosts().stream()
+                .filter(host -> named.isEmpty() || named.contains(host))
+                .filter(host -> !programs.versions(host).contains(version.value()))
+                .findFirst()
+                .ifPresent(host ->
+                        problems.add(
+                                version.place(),
+                                "%s has no version '%s'; add it to programs.%s.versions, or restart only the nodes that have it%s"
+                                        .formatted(
+                                                host,
+                                                version.value(),
+                                                programs.programOn(host).orElseThrow(),
+                                                Names.hint(
+                                                        version.value(),
+                                                        programs.versions(host)))));
     }
 
     /// `by` matches one actor. With the name of a group it would match nothing, and an expectation

@@ -57,6 +57,20 @@ public record CacheEntry(Path directory) {
         return directory;
     }
 
+    /// Deletes the entries of a kind, except for the newest ones. Only a [Builder] may call this,
+    /// because it holds the lock.
+    static void keepNewest(String kind, int count) throws IOException {
+        try (var all = Files.list(UserCache.folder())) {
+            var older =
+                    all.filter(entry -> entry.getFileName().toString().startsWith(kind + "-"))
+                            .sorted(Comparator.comparing(entry -> -entry.toFile().lastModified()))
+                            .skip(count);
+            for (var entry : older.toList()) {
+                new CacheEntry(entry).delete();
+            }
+        }
+    }
+
     /// Has the next [#get] rebuild it.
     void invalidate() throws IOException {
         Files.deleteIfExists(directory.resolve(CHECKSUMS));

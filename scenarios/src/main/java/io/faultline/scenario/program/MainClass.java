@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.client.Entries;
 import io.faultline.scenario.format.Names;
 
 import java.io.File;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.reflect.AccessFlag;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -15,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /// The class with which a program begins.
 ///
@@ -37,12 +41,53 @@ public record MainClass(String name, List<Path> places) {
         }
     }
 
+    /// The classes with a `main` in some directories, by name. If one is a Spring Boot application,
+    /// the others are tools.
+    static List<String> candidates(List<Path> directories) throws IOException {
+        var found = new TreeMap<String, ClassModel>();
+        for (var file : directories.stream().flatMap(it -> ClassPath.files(it).stream()).toList()) {
+            if (file.toString().endsWith(CLASS)) {
+                var type = ClassFile.of().parse(file);
+                if (hasMain(type)) {
+                    found.put(type.thisClass().asInternalName().replace('/', '.'), type);
+                }
+            }
+        }
+        var applications =
+                found.keySet().stream()
+                        .filter(it -> refersTo(found.get(it), "org/springframework/boot/"))
+                        .toList();
+        return applications.isEmpty() ? List.copyOf(found.keySet()) : applications;
+    }
+
+    /// Whether it uses Faultline's Java clients, which its class path does not contain.
+    public boolean lacksClients() {
+        try (var classes = loader()) {
+            return find(name, classes)
+                            .filter(it -> refersTo(it, SourceFile.CLIENTS + "/"))
+                            .isPresent()
+                    && find(Entries.class.getName(), classes).isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean refersTo(ClassModel type, String prefix) {
+        return StreamSupport.stream(type.constantPool().spliterator(), false)
+                .anyMatch(it ->
+                        it instanceof ClassEntry named
+                                && named.asInternalName().startsWith(prefix));
+    }
+
+    private URLClassLoader loader() {
+        return new URLClassLoader(
+                places.stream().map(MainClass::url).toArray(URL[]::new),
+                ClassLoader.getPlatformClassLoader());
+    }
+
     /// What is wrong with it, if anything is.
     public Optional<String> mistake() {
-        try (var classes =
-                new URLClassLoader(
-                        places.stream().map(MainClass::url).toArray(URL[]::new),
-                        ClassLoader.getPlatformClassLoader())) {
+        try (var classes = loader()) {
             var type = find(name, classes);
             if (type.isEmpty()) {
                 return Optional.of(

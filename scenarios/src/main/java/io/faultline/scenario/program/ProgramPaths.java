@@ -39,10 +39,18 @@ public record ProgramPaths(Inputs inputs) {
         }
         var found = changed(programs, CLASS_PATH, this::classPath);
         var names = new ArrayList<Yaml>();
+        var projects = new ProjectSettings(inputs);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
+                var built =
+                        projects.fill(
+                                changed(program, CLASS_PATH, this::classPath),
+                                program.get("like").isPresent());
                 var own =
-                        named(changed(program, CLASS_PATH, this::classPath), found.get(CLASS_PATH));
+                        changed(
+                                named(built, found.get(CLASS_PATH)),
+                                "versions",
+                                it -> versions(it, projects));
                 found =
                         found.with(
                                 entry.name(),
@@ -53,6 +61,20 @@ public record ProgramPaths(Inputs inputs) {
         return scenario.with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
                 .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));
+    }
+
+    private Yaml versions(Yaml given, ProjectSettings projects) {
+        if (!(given instanceof Mapping versions)) {
+            return given;
+        }
+        var filled = versions;
+        for (var entry : versions.entries()) {
+            if (entry.value() instanceof Mapping version) {
+                var built = projects.fill(changed(version, CLASS_PATH, this::classPath), true);
+                filled = filled.with(entry.name(), changed(built, MAIN, this::main));
+            }
+        }
+        return filled;
     }
 
     /// The hosts of a program. The binder reports an invalid number of replicas.

@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.model.Changed;
 import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
 
@@ -18,10 +19,14 @@ public record ProgramSettings(
                                 + " specify; default: none")
                 Optional<String> like,
         @Setting(
-                        "the fully qualified name of the main class; default: inherited through"
-                            + " like, or the jar's Main-Class if classPath is a single jar, as with"
-                            + " java -jar")
+                        "the fully qualified name of the main class; default: that of the project,"
+                            + " inherited through like, or the jar's Main-Class if classPath is a"
+                            + " single jar, as with java -jar")
                 Optional<String> main,
+        @Setting(
+                        "the directory of a Maven or Gradle project, which is compiled when its"
+                                + " sources change and provides the class path; default: none")
+                Optional<String> project,
         @Setting(
                         "the number of hosts that run the program, named NAME1, NAME2 and so on;"
                                 + " NAME stands for all of them in a list of nodes; not inherited"
@@ -41,6 +46,10 @@ public record ProgramSettings(
                             + " programs.libraries, or none if the program has its own class path")
                 Optional<List<String>> libraries,
         @Setting(
+                        "other versions of the program, by name, to which a restart fault can"
+                                + " switch; default: none")
+                Optional<Map<String, ProgramVersion>> versions,
+        @Setting(
                         "the start time, counted from the end of the warm-up like fault times;"
                                 + " default: the start of the run, before the warm-up")
                 Optional<Duration> starts,
@@ -58,6 +67,8 @@ public record ProgramSettings(
 
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
+        versions = versions.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
+        requireOneOrigin(project, classPath);
         if (replicas.filter(count -> count < 1 || count > MAX_REPLICAS).isPresent()) {
             throw new IllegalArgumentException(
                     "replicas must be between 1 and %s; got %s"
@@ -68,11 +79,18 @@ public record ProgramSettings(
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         if (main.isEmpty() && like.isEmpty()) {
             throw new IllegalArgumentException(
-                    "a program must have main (a fully qualified class name), like (another"
-                            + " program), or a single jar with a Main-Class as its classPath");
+                    "a program must have project (a Maven or Gradle directory), main (a fully"
+                        + " qualified class name), like (another program), or a single jar with a"
+                        + " Main-Class as its classPath");
         }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");
+        }
+    }
+
+    static void requireOneOrigin(Optional<String> project, Optional<String> classPath) {
+        if (project.isPresent() && classPath.isPresent()) {
+            throw new IllegalArgumentException("give 'project' or 'classPath', not both");
         }
     }
 
@@ -82,10 +100,12 @@ public record ProgramSettings(
                 Optional.empty(),
                 Optional.of(main),
                 Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 Optional.empty(),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -102,18 +122,48 @@ public record ProgramSettings(
         return IntStream.rangeClosed(1, replicas).mapToObj(number -> name + number).toList();
     }
 
+    /// Whether it has a class path or project instead of the shared class path.
+    public boolean hasOwnCode() {
+        return classPath.isPresent() || project.isPresent();
+    }
+
+    /// The settings after a switch to one of its versions.
+    public ProgramSettings in(String version) {
+        var other = versions.orElseThrow().get(version);
+        var code =
+                other.classPath().isPresent() || other.project().isPresent()
+                        ? Changed.in(
+                                this, "classPath", other.classPath(), "project", other.project())
+                        : this;
+        return Changed.in(
+                code,
+                "main",
+                other.main().or(this::main),
+                "libraries",
+                other.libraries().or(this::libraries),
+                "versions",
+                Optional.empty());
+    }
+
+    /// The names of its other versions.
+    public List<String> versionNames() {
+        return List.copyOf(versions.orElse(Map.of()).keySet());
+    }
+
     /// What is said here, and where nothing is, what is said of another program.
     public ProgramSettings besides(ProgramSettings other) {
         return new ProgramSettings(
                 other.like,
                 main.or(other::main),
+                hasOwnCode() ? project : other.project,
                 replicas,
                 arguments.isEmpty() ? other.arguments : arguments,
                 files.map(own -> other.files.map(own::besides).orElse(own)).or(other::files),
                 with(other.properties, properties),
                 with(other.environment, environment),
-                classPath.or(other::classPath),
+                hasOwnCode() ? classPath : other.classPath,
                 libraries.or(other::libraries),
+                versions.or(other::versions),
                 starts.or(other::starts),
                 restartAfter.or(other::restartAfter),
                 enableAssertions.or(other::enableAssertions));

@@ -40,7 +40,7 @@ public record SourceFile(Path file, String classPath) {
 
     private static final String CLASS = ".class";
     private static final String CLASSES = "classes";
-    private static final String CLIENTS = "io/faultline/client";
+    static final String CLIENTS = "io/faultline/client";
 
     /// What came of it.
     ///
@@ -194,7 +194,7 @@ public record SourceFile(Path file, String classPath) {
 
     /// A folder with the classes of clients and nothing else of this program, of whose libraries
     /// programs are to see nothing.
-    private static Path clients() throws IOException {
+    public static Path clients() throws IOException {
         try {
             var place = Entries.class.getResource("Entries.class").toURI();
             if (!place.getScheme().equals("jar")) {

@@ -1,0 +1,22 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.Setting;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Other code for a program, to which a restart can switch. The program keeps its files and its
+/// remaining settings.
+public record ProgramVersion(
+        @Setting("the main class; default: that of the version's project, or else the program's")
+                Optional<String> main,
+        @Setting("the Maven or Gradle project; default: the program's code")
+                Optional<String> project,
+        @Setting("the class path; default: the program's code") Optional<String> classPath,
+        @Setting("the libraries; default: the program's") Optional<List<String>> libraries) {
+
+    public ProgramVersion {
+        libraries = libraries.map(List::copyOf);
+        ProgramSettings.requireOneOrigin(project, classPath);
+    }
+}

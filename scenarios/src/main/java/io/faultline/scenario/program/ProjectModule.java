@@ -1,0 +1,39 @@
+package io.faultline.scenario.program;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A compiled module of a [Project].
+///
+/// @param directory the directory of its build file
+/// @param outputs the directories with its own classes and resources
+/// @param dependencies the rest of its runtime class path, in the build's order
+/// @param mainClasses the candidates for its main class
+public record ProjectModule(
+        Path directory, List<Path> outputs, List<Path> dependencies, List<String> mainClasses) {
+
+    public ProjectModule {
+        outputs = List.copyOf(outputs);
+        dependencies = List.copyOf(dependencies);
+        mainClasses = List.copyOf(mainClasses);
+    }
+
+    /// Its runtime class path, in java's syntax.
+    public String classPath() {
+        return joined(Stream.concat(outputs.stream(), dependencies.stream()).toList());
+    }
+
+    static String joined(List<Path> places) {
+        return places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    static List<Path> split(String classPath) {
+        return Stream.of(classPath.strip().split(File.pathSeparator))
+                .filter(place -> !place.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+}

@@ -1,0 +1,241 @@
+package io.faultline.scenario.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.faultline.scenario.FileText;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Sketch;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.store.BuildManifest;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// `project:` takes a program's classes and dependencies from its build.
+class ProjectTest {
+
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: project
+            programs:
+              app: { project: PROJECT, replicas: 2 }
+              again: { project: PROJECT }
+            phases: { chaos: 1s }
+            expect: { observed: [{ by: app2, printed: { line: hello } }] }
+            """;
+
+    private static final String GREETING =
+            "package lib; public class Greeting { public static String text() { return \"hello\"; }"
+                    + " }";
+
+    private static final String GREETING_FILE = "lib/src/main/java/lib/Greeting.java";
+
+    @TempDir private Path root;
+
+    private final List<String> remarks = new ArrayList<>();
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text);
+    }
+
+    private Scenario read(String project) throws IOException {
+        write("sim/app.yaml", SCENARIO.replace("PROJECT", project));
+        return new ScenarioParser(Vocabulary.ANY, remarks::add).parse(root.resolve("sim/app.yaml"));
+    }
+
+    private void refuses(String project, String... parts) {
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() -> read(project))
+                .satisfies(e -> assertThat(e.problems().getFirst().toString()).contains(parts));
+    }
+
+    private void sources() throws IOException {
+        write(GREETING_FILE, GREETING);
+        write(
+                "app/src/main/java/app/App.java",
+                """
+                package app;
+                public class App {
+                    public static void main(String[] arguments) {
+                        System.out.println(lib.Greeting.text());
+                    }
+                }
+                """);
+    }
+
+    private static String pom(String name, String rest) {
+        return """
+        <project><modelVersion>4.0.0</modelVersion>
+          <groupId>example</groupId><artifactId>%s</artifactId><version>1</version>
+          <properties>
+            <maven.compiler.source>17</maven.compiler.source>
+            <maven.compiler.target>17</maven.compiler.target>
+          </properties>%s
+        </project>
+        """
+                .formatted(name, rest);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void mavenBuildsAModuleWithItsSiblingsBomsAndExclusions() throws IOException {
+        sources();
+        write(
+                "pom.xml",
+                pom(
+                        "all",
+                        "<packaging>pom</packaging><modules><module>app</module><module>lib</module></modules>"));
+        write(
+                "lib/pom.xml",
+                pom("lib", "<build><outputDirectory>target/other</outputDirectory></build>"));
+        write(
+                "app/pom.xml",
+                pom(
+                        "app",
+                        """
+                        <dependencyManagement><dependencies><dependency>
+                          <groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.4</version>
+                          <type>pom</type><scope>import</scope>
+                        </dependency></dependencies></dependencyManagement>
+                        <dependencies>
+                          <dependency><groupId>example</groupId><artifactId>lib</artifactId><version>1</version></dependency>
+                          <dependency>
+                            <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>runtime</scope>
+                            <exclusions><exclusion><groupId>org.opentest4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
+                          </dependency>
+                          <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><scope>test</scope></dependency>
+                        </dependencies>
+                        """));
+        runsAndRebuildsOnlyAfterAChange("../app");
+        assertThat(new Project(root.resolve("app")).module().classPath())
+                .contains("junit-jupiter-api-5.14.4.jar")
+                .doesNotContain("opentest4j", "junit-jupiter-params");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void gradleBuildsTheOnlySubprojectWithAMainClass() throws IOException {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(it -> Files.isExecutable(Path.of(it, "gradle"))),
+                "Gradle is not installed");
+        sources();
+        write("gradle.properties", "org.gradle.daemon=false");
+        write("settings.gradle", "include 'app', 'lib'");
+        write("lib/build.gradle", "plugins { id 'java-library' }");
+        write(
+                "app/build.gradle",
+                """
+                plugins { id 'application' }
+                application { mainClass = 'app.App' }
+                dependencies { implementation project(':lib') }
+                """);
+        runsAndRebuildsOnlyAfterAChange("..");
+    }
+
+    private void runsAndRebuildsOnlyAfterAChange(String project) throws IOException {
+        var scenario = read(project);
+        var first = BuildManifest.of(Stream.of(scenario));
+        Sketch.of(Source.of(root.resolve("sim/app.yaml"))).seed(2).run().mustHold();
+        var results = root.resolve("out");
+        var stored = FileText.into(results, ScenarioWriter.write(scenario));
+        assertThat(
+                        new ScenarioParser()
+                                .parse(
+                                        new Source("stored", stored, Optional.of(results)),
+                                        Map.of()))
+                .isEqualTo(scenario);
+        write("search.log", "not a source");
+        read(project);
+        assertThat(remarks).singleElement().asString().startsWith("building ");
+
+        write(GREETING_FILE, GREETING.replace("hello", "goodbye"));
+        var changed = read(project);
+        assertThat(Sketch.of(changed).run().held()).isFalse();
+        assertThat(first.changesIn(BuildManifest.of(Stream.of(changed))))
+                .get()
+                .asString()
+                .contains("has changed");
+
+        write(GREETING_FILE, GREETING.replace("return", "return +"));
+        refuses(project, "app.yaml:4:", "cannot build", GREETING_FILE, "build.log");
+
+        write(GREETING_FILE, GREETING);
+        assertThat(first.changesIn(BuildManifest.of(Stream.of(read(project))))).isEmpty();
+        assertThat(remarks).hasSize(3);
+    }
+
+    @Test
+    void theWrapperRunsOnceAndItsFirstErrorIsTheOnlyMessage() throws IOException {
+        write("pom.xml", pom("app", ""));
+        write(
+                "mvnw",
+                "echo >> calls; echo '[ERROR] COMPILATION ERROR :'; echo '[ERROR] A.java:[1,2] no';"
+                        + " exit 1");
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() -> read(".."))
+                .satisfies(e ->
+                        assertThat(e.problems())
+                                .singleElement()
+                                .asString()
+                                .contains("Maven cannot build", ": A.java:[1,2] no; "));
+        assertThat(Files.readAllLines(root.resolve("calls"))).hasSize(1);
+    }
+
+    @Test
+    void aDirectoryWithoutABuildIsRefused() {
+        refuses(".", "project must be a directory with a pom.xml");
+        refuses("../sum", "no such directory", "did you mean 'sim'?");
+    }
+
+    @Test
+    void onlyWhatABuildReadsChangesTheDigest() throws IOException {
+        write("pom.xml", pom("app", ""));
+        var digest = SourceDigest.of(List.of(root));
+        for (var file :
+                List.of(
+                        "faultline.yaml",
+                        "out/a/Server.java",
+                        "target/A.java",
+                        "logs/app.log",
+                        "src/test/java/ATest.java",
+                        ".git/index")) {
+            write(file, "x");
+            assertThat(SourceDigest.of(List.of(root))).as(file).isEqualTo(digest);
+        }
+        for (var file :
+                List.of(
+                        "src/main/resources/schema.sql",
+                        "a/src/main/java/out/A.java",
+                        "java/B.java",
+                        "a/pom.xml",
+                        ".mvn/maven.config",
+                        "gradle/libs.versions.toml")) {
+            write(file, "x");
+            var before = digest;
+            digest = SourceDigest.of(List.of(root));
+            assertThat(digest).as(file).isNotEqualTo(before);
+        }
+    }
+}
