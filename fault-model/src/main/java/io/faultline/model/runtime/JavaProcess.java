@@ -7,6 +7,7 @@ import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
+import io.faultline.model.cluster.Upgradable;
 import io.faultline.model.network.Message;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
@@ -25,12 +26,12 @@ import java.util.TreeMap;
 
 /// The events of a [ProcessSpec]: one start after the other.
 @Entity
-class JavaProcess extends Guest {
+class JavaProcess extends Guest implements Upgradable {
 
     /// How often it is looked whether threads get on.
     private static final long PERIOD = 10_000_000_000L;
 
-    private final ProcessSpec command;
+    private ProcessSpec command;
     private final NetworkStack network;
     private final OutputObserver printed = new OutputObserver();
     private final HostDisks disks;
@@ -39,6 +40,7 @@ class JavaProcess extends Guest {
     private int starts;
     private Set<String> stuck = Set.of();
     private boolean hangs;
+    private boolean hasListened;
 
     JavaProcess(String name, World world, ProcessSpec command) {
         super(name, world.node(command.node()));
@@ -181,6 +183,7 @@ class JavaProcess extends Guest {
     @Override
     @NonEvent
     public void nodeCrashed() {
+        hasListened |= !network.listening().isEmpty();
         if (!host().hasPower()) {
             network.powerOff(); // Before sockets are closed, since no message says so.
         }
@@ -215,6 +218,19 @@ class JavaProcess extends Guest {
         if (disk != null) {
             disk.renew();
         }
+    }
+
+    @Override
+    @NonEvent
+    public void install(String version) {
+        command = command.in(version);
+    }
+
+    /// A program that has been a server is ready when it listens on a port again.
+    @Override
+    @NonEvent
+    public boolean isReady() {
+        return !hasListened || !network.listening().isEmpty();
     }
 
     @Override
