@@ -20,7 +20,9 @@ import io.faultline.scenario.program.ProgramFiles;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ProgramVersion;
 import io.faultline.scenario.program.Project;
+import io.faultline.scenario.program.ServiceClassPath;
 import io.faultline.scenario.program.SourceFile;
+import io.faultline.scenario.service.Service;
 
 import java.io.File;
 import java.io.IOException;
@@ -141,7 +143,7 @@ public record Programs(
     }
 
     private Part part(String name, Phases phases) {
-        var settings = whole(name);
+        var settings = whole(name).on(name, hosts(programOn(name).orElseThrow()));
         var places = places(settings);
         var versions = new LinkedHashMap<String, Executable>();
         for (var version : settings.versionNames()) {
@@ -206,6 +208,11 @@ public record Programs(
         }
     }
 
+    /// The backing service that a program or host runs, if it runs one.
+    public Optional<Service> service(String name) {
+        return whole(name).service();
+    }
+
     /// The names of the versions of a program or host, besides the one that it starts with.
     public List<String> versions(String name) {
         return whole(name).versionNames();
@@ -227,6 +234,9 @@ public record Programs(
     ///
     /// @param version one of its [#versions]; empty for the one that it starts with
     public Optional<String> mistake(String name, Optional<String> version) {
+        if (service(name).isPresent()) {
+            return Optional.empty();
+        }
         if (source(name, version).map(Path::of).filter(Files::notExists).isPresent()) {
             return Optional.empty(); // which is said of the file
         }
@@ -244,7 +254,10 @@ public record Programs(
     }
 
     private ProgramSettings whole(String name, Optional<String> version) {
-        return version.map(whole(name)::in).orElse(whole(name));
+        var settings = whole(name);
+        return version.map(it ->
+                        Changed.in(settings, "libraries", Optional.of(libraries(settings))).in(it))
+                .orElse(settings);
     }
 
     /// The version that a program starts with, which has no name, and then its others.
@@ -258,6 +271,7 @@ public record Programs(
         var ready = ready();
         return AssertionCalls.in(
                 programs.keySet().stream()
+                        .filter(name -> service(name).isEmpty())
                         .flatMap(name -> allVersions(name).map(it -> ready.whole(name, it)))
                         .map(ready::places)
                         .map(ClassPath::new)
@@ -282,13 +296,20 @@ public record Programs(
 
     /// The class path that the scenario specifies for a program, with its libraries.
     private Optional<String> specified(ProgramSettings settings) {
-        var shared = settings.hasOwnCode() ? List.<String>of() : libraries;
+        if (settings.service().isPresent()) {
+            return settings.service().map(ServiceClassPath::of);
+        }
+
         return joined(
                 settings.project()
                         .map(directory -> new Project(Path.of(directory)).module().classPath())
                         .or(settings::classPath)
                         .or(this::classPath),
-                settings.libraries().orElse(shared));
+                libraries(settings));
+    }
+
+    private List<String> libraries(ProgramSettings settings) {
+        return settings.libraries().orElse(settings.hasOwnCode() ? List.of() : libraries);
     }
 
     private static Optional<String> joined(Optional<String> classPath, List<String> libraries) {
@@ -354,6 +375,9 @@ public record Programs(
 
     /// A program and its versions, each with a main class and a plain class path.
     private ProgramSettings compiled(String name) {
+        if (service(name).isPresent()) {
+            return whole(name);
+        }
         var versions = new LinkedHashMap<String, ProgramVersion>();
         for (var version : versions(name)) {
             var compiled = compiled(name, Optional.of(version));

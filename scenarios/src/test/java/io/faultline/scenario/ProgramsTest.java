@@ -222,6 +222,17 @@ class ProgramsTest {
     }
 
     @Test
+    void aServiceHasNoCodeOfTheUsersAndASubstituteNoReplicas() {
+        refuses(
+                REST + "programs: { zk1: { service: redis, main: A } }",
+                "programs.yaml:5:18: zk1: a service must not have main, arguments, project,"
+                        + " classPath, libraries or versions; remove them, or remove service");
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() -> read(REST + "programs: { zk: { service: redis, replicas: 2 } }"))
+                .withMessageContaining("replicas of redis must be 1");
+    }
+
+    @Test
     void whatIsMissingIsNamedWithItsPlace() {
         refuses(
                 REST
@@ -270,7 +281,7 @@ class ProgramsTest {
                         + " lower-case letters, digits and dashes; got 'Client'");
         refuses(
                 REST + "programs: { zk1: {} }",
-                "programs.yaml:5:18: zk1: a program must have project (a Maven or Gradle"
+                "programs.yaml:5:18: zk1: a program must have service, project (a Maven or Gradle"
                     + " directory), main (a fully qualified class name), like (another program), or"
                     + " a single jar with a Main-Class as its classPath");
         refuses(

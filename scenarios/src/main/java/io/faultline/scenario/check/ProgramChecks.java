@@ -74,7 +74,7 @@ final class ProgramChecks extends Checks {
         var missing = programs.missing(name, version);
         var keys =
                 missing.isPresent()
-                        ? List.of("libraries")
+                        ? List.of("libraries", "service")
                         : List.of("main", "project", "libraries", "classPath");
         keys.stream()
                 .flatMap(key -> bindings.at(path + "." + key, Object.class).stream())

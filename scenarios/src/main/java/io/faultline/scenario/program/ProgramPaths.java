@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 
 /// Where the programs of a scenario and their files are: said in full, so that the scenario means
 /// the same wherever it is read next. Also makes the system of them.
@@ -107,7 +108,7 @@ public record ProgramPaths(Inputs inputs) {
     ///
     /// @param common the class path of all programs
     private static Mapping named(Mapping program, Optional<Yaml> common) {
-        if (program.get(MAIN).or(() -> program.get("like")).isPresent()
+        if (Stream.of(MAIN, "like", "service").anyMatch(key -> program.get(key).isPresent())
                 || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
                         instanceof Scalar(var place, var text, var type))) {
             return program;

@@ -3,6 +3,7 @@ package io.faultline.scenario.program;
 import io.faultline.model.Changed;
 import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.Service;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A program as it is, on a machine of its own.
 public record ProgramSettings(
@@ -27,6 +29,8 @@ public record ProgramSettings(
                         "the directory of a Maven or Gradle project, which is compiled when its"
                                 + " sources change and provides the class path; default: none")
                 Optional<String> project,
+        @Setting("a backing service to run instead of your own code; default: none")
+                Optional<Service> service,
         @Setting(
                         "the number of hosts that run the program, named NAME1, NAME2 and so on;"
                                 + " NAME stands for all of them in a list of nodes; not inherited"
@@ -77,11 +81,21 @@ public record ProgramSettings(
         arguments = List.copyOf(arguments);
         properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
-        if (main.isEmpty() && like.isEmpty()) {
+        if (service.isPresent()) {
+            if (Stream.of(main, project, classPath, libraries, versions)
+                            .anyMatch(Optional::isPresent)
+                    || !arguments.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "a service must not have main, arguments, project, classPath, libraries or"
+                                + " versions; remove them, or remove service");
+            }
+            service.get().checkReplicas(replicas.orElse(1));
+        }
+        if (main.isEmpty() && like.isEmpty() && service.isEmpty()) {
             throw new IllegalArgumentException(
-                    "a program must have project (a Maven or Gradle directory), main (a fully"
-                        + " qualified class name), like (another program), or a single jar with a"
-                        + " Main-Class as its classPath");
+                    "a program must have service, project (a Maven or Gradle directory), main (a"
+                        + " fully qualified class name), like (another program), or a single jar"
+                        + " with a Main-Class as its classPath");
         }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");
@@ -99,6 +113,7 @@ public record ProgramSettings(
         return new ProgramSettings(
                 Optional.empty(),
                 Optional.of(main),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
@@ -145,6 +160,39 @@ public record ProgramSettings(
                 Optional.empty());
     }
 
+    /// The settings with which one host starts. Those of a service are the service's own, with the
+    /// user's properties, environment and files on top.
+    ///
+    /// @param hosts all hosts of the program
+    public ProgramSettings on(String host, List<String> hosts) {
+        if (service.isEmpty()) {
+            return this;
+        }
+        var launch = service.get().launch(host, hosts);
+        var own =
+                Changed.in(
+                        of(launch.main()),
+                        "classPath",
+                        Optional.of(ServiceClassPath.of(service.get())),
+                        "enableAssertions",
+                        Optional.of(false),
+                        "arguments",
+                        launch.arguments().stream().map(Literal::new).toList(),
+                        "properties",
+                        literals(launch.properties()),
+                        "files",
+                        Optional.of(literals(launch.files()))
+                                .filter(texts -> !texts.isEmpty())
+                                .map(texts -> new ProgramFiles(Optional.empty(), texts)));
+        return Changed.in(this, "service", Optional.empty(), "main", own.main).besides(own);
+    }
+
+    private static Map<String, Literal> literals(Map<String, String> texts) {
+        var literals = new LinkedHashMap<String, Literal>();
+        texts.forEach((key, text) -> literals.put(key, new Literal(text)));
+        return literals;
+    }
+
     /// The names of its other versions.
     public List<String> versionNames() {
         return List.copyOf(versions.orElse(Map.of()).keySet());
@@ -156,6 +204,7 @@ public record ProgramSettings(
                 other.like,
                 main.or(other::main),
                 hasOwnCode() ? project : other.project,
+                service.or(other::service),
                 replicas,
                 arguments.isEmpty() ? other.arguments : arguments,
                 files.map(own -> other.files.map(own::besides).orElse(own)).or(other::files),

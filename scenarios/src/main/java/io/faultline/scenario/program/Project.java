@@ -73,8 +73,8 @@ public record Project(Path directory) {
     private static BuildSnapshot snapshot(ProjectBuild build, Consumer<String> progress)
             throws IOException {
         var kind = CacheEntry.of("project", build.directory.toString()).directory().getFileName();
-        var key = SourceDigest.of(List.of(build.root())) + System.getenv("MAVEN_ARGS");
-        var entry = CacheEntry.of(kind.toString(), key);
+        var digest = SourceDigest.of(List.of(build.root()));
+        var entry = CacheEntry.of(kind.toString(), digest + System.getenv("MAVEN_ARGS"));
         var known = VERIFIED.get(entry.directory());
         if (known != null && Files.exists(entry.directory()) && known.isCurrent()) {
             return known;
@@ -90,7 +90,11 @@ public record Project(Path directory) {
             entry.invalidate();
             snapshot = BuildSnapshot.read(entry.get(builder));
         }
-        VERIFIED.put(entry.directory(), snapshot);
+        if (digest.equals(SourceDigest.of(List.of(build.root())))) {
+            VERIFIED.put(entry.directory(), snapshot);
+        } else {
+            entry.invalidate(); // The sources changed during the build.
+        }
         return snapshot;
     }
 }
