@@ -1,0 +1,77 @@
+package io.faultline.scenario.junit;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.campaign.Seeds;
+
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// Turns a [ScenarioTest] into one test for each seed.
+final class ScenarioExtension implements TestTemplateInvocationContextProvider {
+
+    private static final String SEEDS = "faultline.seeds";
+
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), ScenarioTest.class);
+    }
+
+    /// An invalid file fails once, before any seed runs.
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
+            ExtensionContext context) {
+        var test =
+                AnnotationSupport.findAnnotation(context.getTestMethod(), ScenarioTest.class)
+                        .orElseThrow();
+        var file = Path.of(test.value());
+        var scenario = new ScenarioParser(Judge.VOCABULARY).parse(file);
+        var given = context.getConfigurationParameter(SEEDS).orElse(test.seeds());
+        var seeds = given.isBlank() ? Seeds.from(scenario.seed(), 1) : Seeds.parse(given);
+        var results =
+                Path.of(
+                        Files.exists(Path.of("pom.xml")) ? "target" : "build",
+                        "faultline-results",
+                        context.getRequiredTestClass().getName().replace('$', '.'),
+                        context.getRequiredTestMethod().getName());
+        return StreamSupport.stream(seeds.spliterator(), false)
+                .map(seed ->
+                        new SeedTest(new SeedRun(file, seed, results.resolve("seed-" + seed))));
+    }
+
+    private record SeedTest(SeedRun run)
+            implements TestTemplateInvocationContext, InvocationInterceptor {
+
+        @Override
+        public String getDisplayName(int index) {
+            return "seed " + run.seed();
+        }
+
+        @Override
+        public List<Extension> getAdditionalExtensions() {
+            return List.of(this);
+        }
+
+        @Override
+        public void interceptTestTemplateMethod(
+                Invocation<Void> body,
+                ReflectiveInvocationContext<Method> method,
+                ExtensionContext context)
+                throws Throwable {
+            run.mustHold();
+            body.proceed();
+        }
+    }
+}

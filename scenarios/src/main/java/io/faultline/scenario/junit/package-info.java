@@ -1,0 +1,2 @@
+/// Runs scenario files as JUnit 5 tests.
+package io.faultline.scenario.junit;

@@ -1,0 +1,101 @@
+package io.faultline.scenario.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import io.faultline.scenario.cli.Main;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
+
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+
+/// [ScenarioTest] is green only for runs that held.
+class ScenarioExtensionTest {
+
+    private static final String FILES = "src/test/resources/junit/";
+
+    @EnabledIf("isNested")
+    static class Examples {
+        static boolean isNested(ExtensionContext context) {
+            return context.getConfigurationParameter("nested").isPresent();
+        }
+
+        @ScenarioTest(value = FILES + "held.yaml", seeds = "3..4")
+        void held() {}
+
+        @ScenarioTest(value = FILES + "violated.yaml", seeds = "7")
+        void violated() {}
+
+        @ScenarioTest(FILES + "inconclusive.yaml")
+        void inconclusive() {}
+
+        @ScenarioTest(value = FILES + "missing.yaml", seeds = "1..5")
+        void missing() {}
+    }
+
+    private static EngineTestKit.Builder test(String method) {
+        return EngineTestKit.engine("junit-jupiter")
+                .configurationParameter("nested", "true")
+                .selectors(selectMethod(Examples.class, method));
+    }
+
+    private static List<String> failures(Events events) {
+        return events.failed()
+                .map(it -> it.getRequiredPayload(TestExecutionResult.class))
+                .map(it -> it.getThrowable().orElseThrow().getMessage())
+                .toList();
+    }
+
+    private static List<String> passed(EngineTestKit.Builder test) {
+        return test.execute()
+                .testEvents()
+                .succeeded()
+                .map(it -> it.getTestDescriptor().getDisplayName())
+                .toList();
+    }
+
+    @Test
+    void eachSeedIsATestAndAPropertyOverridesTheSeeds() {
+        assertThat(passed(test("held"))).containsExactly("seed 3", "seed 4");
+        assertThat(passed(test("held").configurationParameter("faultline.seeds", "9")))
+                .containsExactly("seed 9");
+    }
+
+    @Test
+    void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt() {
+        var message = failures(test("violated").execute().testEvents()).getFirst();
+        assertThat(message)
+                .startsWith("seed 7 of " + FILES + "violated.yaml: VIOLATED")
+                .contains("node-crashed", "1.000s");
+        var lines = message.lines().toList().reversed();
+        assertThat(Path.of(URI.create(lines.get(1).replace("report: ", "")))).isNotEmptyFile();
+        var results = lines.getFirst().replace("replay: faultline replay ", "").replace("'", "");
+        var silent = new PrintWriter(Writer.nullWriter());
+        assertThat(Main.run(silent, silent, "replay", results)).isEqualTo(1);
+    }
+
+    @Test
+    void anInconclusiveRunFails() {
+        assertThat(failures(test("inconclusive").execute().testEvents()))
+                .singleElement()
+                .asString()
+                .contains("INCONCLUSIVE");
+    }
+
+    @Test
+    void aMissingFileFailsOnce() {
+        assertThat(failures(test("missing").execute().allEvents()))
+                .singleElement()
+                .asString()
+                .contains("no such file");
+    }
+}

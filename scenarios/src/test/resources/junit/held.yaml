@@ -1,0 +1,6 @@
+apiVersion: faultline/v2
+name: held
+topology: { partitions: 5 }
+phases: { chaos: 2s }
+faults: [{ at: 1s, crash: { nodes: [n1] } }]
+expect: { observed: [{ node-crashed: {} }] }
