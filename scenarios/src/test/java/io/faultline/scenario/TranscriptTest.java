@@ -59,6 +59,7 @@ class TranscriptTest {
             Set.of(
                     "README.md",
                     "docs/guide/getting-started.md",
+                    "docs/guide/impact.md",
                     "docs/guide/measured-data.md",
                     "docs/guide/timeouts.md",
                     "docs/guide/tutorial.md");
