@@ -22,7 +22,19 @@ public enum Operation {
     /// Returns all texts in a set, as the member has them whose name is given.
     LIST(1),
     /// Takes a text out of a set, whichever, and returns it; an empty text if there is none.
-    TAKE(0);
+    TAKE(0),
+    /// Returns the items of a set as a named copy has them. A copy, such as a topic, may lag and
+    /// repeat items.
+    SCAN(1),
+    /// Adds an item to the end of a register, whose value is then a list.
+    APPEND(1),
+    /// Moves an amount (the third value) from one account of a bank to another.
+    TRANSFER(3),
+    /// Returns the balances of all accounts of a bank, as the named server has them.
+    BALANCES(1),
+    /// Appends to and reads several lists, as in `append x 1, read y`. Returns one list in brackets
+    /// for each read.
+    TRANSACTION(1);
 
     private final int takes;
 
@@ -37,7 +49,7 @@ public enum Operation {
 
     /// Whether it says itself which text it is about; what others return says that.
     public boolean namesText() {
-        return this != LIST && this != TAKE;
+        return compareTo(LIST) < 0 || this == APPEND;
     }
 
     /// Whether it is for locks.
@@ -47,6 +59,6 @@ public enum Operation {
 
     /// Whether it is for sets.
     public boolean isOfSets() {
-        return compareTo(ADD) >= 0;
+        return compareTo(ADD) >= 0 && compareTo(TAKE) <= 0;
     }
 }

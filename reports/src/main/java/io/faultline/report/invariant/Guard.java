@@ -2,6 +2,7 @@ package io.faultline.report.invariant;
 
 import io.faultline.kernel.Trace;
 import io.faultline.report.course.Course;
+import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.invariant.history.Outcome;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Harm;
@@ -47,8 +48,13 @@ record Guard(
         return promise(harm, (course, _, breaches) -> watcher.accept(course, breaches));
     }
 
+    /// A check of client histories, which applies only if a scenario names it.
+    static Guard clients(HistoryCheck check) {
+        return promise(Harm.DATA, history(check::check)).ofTruth().ifNamed();
+    }
+
     /// Applies a check of client histories once the whole run has been read.
-    static Watcher history(Function<Trace, Outcome> check) {
+    private static Watcher history(Function<Trace, Outcome> check) {
         return (course, _, breaches) ->
                 breaches.inWhole(() -> {
                     var trace = course.trace();

@@ -1,6 +1,6 @@
 package io.faultline.report.invariant;
 
-import static io.faultline.report.invariant.Guard.history;
+import static io.faultline.report.invariant.Guard.clients;
 import static io.faultline.report.invariant.Guard.law;
 import static io.faultline.report.invariant.Guard.promise;
 
@@ -19,8 +19,7 @@ import io.faultline.model.observation.ReplicaObserved;
 import io.faultline.model.observation.RequestObserved;
 import io.faultline.model.observation.ViewObserved;
 import io.faultline.report.course.Course;
-import io.faultline.report.invariant.history.Durability;
-import io.faultline.report.invariant.history.Linearizability;
+import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.verdict.Harm;
 
 import java.util.Optional;
@@ -180,12 +179,44 @@ public enum Invariants implements Invariant {
             "a set or queue keeps every item that it acknowledged, and stores no item more often"
                     + " than it was written. Checked only if the scenario names it; inconclusive if"
                     + " reads get no response",
-            promise(Harm.DATA, history(Durability::check)).ofTruth().ifNamed()),
+            clients(HistoryCheck.NO_ACKNOWLEDGED_WRITE_LOST)),
     LINEARIZABLE(
             "each client call takes effect at a single instant between its invocation and its"
                 + " response. Checked only if the scenario names it; inconclusive if reads get no"
                 + " response",
-            promise(Harm.DATA, history(Linearizability::check)).ofTruth().ifNamed()),
+            clients(HistoryCheck.LINEARIZABLE)),
+    AT_LEAST_ONCE(
+            "every server's last read contains every acknowledged item",
+            clients(HistoryCheck.AT_LEAST_ONCE)),
+    AT_MOST_ONCE(
+            "no read contains an item more often than it was written, or an item whose write was"
+                    + " refused",
+            clients(HistoryCheck.AT_MOST_ONCE)),
+    EXACTLY_ONCE(
+            "both `at-least-once` and `at-most-once` hold", clients(HistoryCheck.EXACTLY_ONCE)),
+    ORDER_PER_KEY(
+            "items with the same key are listed in the order in which they were written",
+            clients(HistoryCheck.ORDER_PER_KEY)),
+    READ_YOUR_WRITES(
+            "a read reflects all writes that were acknowledged to the same session before it",
+            clients(HistoryCheck.READ_YOUR_WRITES)),
+    CONVERGENCE(
+            "after the last write, all servers and copies of a set end up with the same items",
+            clients(HistoryCheck.CONVERGENCE)),
+    CONSERVED_TOTAL(
+            "the balances of a bank always add up to their initial total",
+            clients(HistoryCheck.CONSERVED_TOTAL)),
+    READ_COMMITTED(
+            "transactions show no dirty write (G0), aborted read (G1a), intermediate read (G1b) or"
+                    + " circular information flow (G1c)",
+            clients(HistoryCheck.READ_COMMITTED)),
+    SNAPSHOT_ISOLATION(
+            "`read-committed` holds, and transactions show no lost update, read skew (G-single) or"
+                    + " long fork (G-nonadjacent)",
+            clients(HistoryCheck.SNAPSHOT_ISOLATION)),
+    SERIALIZABLE(
+            "`snapshot-isolation` holds, and transactions show no write skew (G2-item)",
+            clients(HistoryCheck.SERIALIZABLE)),
     ONE_OUTCOME_A_MIGRATION(
             "all shards that take part in a migration reach the same outcome; broken by owners that"
                     + " treat silence as an abort or lose their log",

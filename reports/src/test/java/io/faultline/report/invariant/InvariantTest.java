@@ -129,6 +129,7 @@ import io.faultline.model.observation.PeerObserved.OperationsDiscarded;
 import io.faultline.model.observation.PeerObserved.PeersExcluded;
 import io.faultline.model.observation.PeerObserved.PeersReadmitted;
 import io.faultline.model.observation.PeerObserved.Remedy;
+import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ReplicaObserved.KeyRead;
 import io.faultline.model.observation.RequestObserved.FailureCause;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
@@ -142,6 +143,7 @@ import io.faultline.model.recovery.RecoverySettings.PauseSharing;
 import io.faultline.report.ThreeRegions;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.course.Authority;
+import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 
@@ -155,6 +157,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 class InvariantTest {
+
+    private static final String GARBAGE =
+            "garbage read: the read of x in 'transaction d read x → [1]' (run, call 1) contains 1,"
+                    + " which no call appended";
 
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
@@ -270,6 +276,48 @@ class InvariantTest {
                         new ViewInstalled(N1, 2, 4, List.of(N2), List.of()),
                         new ViewInstalled(N0, 3, 4, List.of(N2), List.of(N1)),
                         new ViewInstalled(N1, 3, 4, List.of(), List.of())),
+                called(
+                        Invariants.AT_LEAST_ONCE,
+                        "n1 is missing 1 write, acknowledged at 0.020s",
+                        "add s a >",
+                        "list s n1 >"),
+                called(
+                        Invariants.AT_MOST_ONCE,
+                        "n1 has a duplicate: 'a' was stored 2 times, but written once",
+                        "add s a >",
+                        "list s n1 > a a"),
+                called(
+                        Invariants.EXACTLY_ONCE,
+                        "n1 has a duplicate: 'a' was stored 2 times, but written once",
+                        "add s a >",
+                        "list s n1 > a a"),
+                called(
+                        Invariants.ORDER_PER_KEY,
+                        "n1 has 'b' before 'a', which was acknowledged before 'b' was written",
+                        "add s a >",
+                        "add s b >",
+                        "list s n1 > b a"),
+                called(
+                        Invariants.READ_YOUR_WRITES,
+                        "call 2 of run did not see 'a', which its session had written to x in call"
+                                + " 1",
+                        "write x a >",
+                        "read x >"),
+                called(
+                        Invariants.CONVERGENCE,
+                        "t is missing 1 item that n1 has: 'a'",
+                        "add s a >",
+                        "list s n1 > a",
+                        "scan s t >"),
+                called(
+                        Invariants.CONSERVED_TOTAL,
+                        "the total of 'b' is 3 instead of 2: 'balances b n1 → 1 2' (run, call 3)",
+                        "balances b n1 > 1 1",
+                        "transfer b x y 1 >",
+                        "balances b n1 > 1 2"),
+                called(Invariants.READ_COMMITTED, GARBAGE, "transaction d read x > [1]"),
+                called(Invariants.SNAPSHOT_ISOLATION, GARBAGE, "transaction d read x > [1]"),
+                called(Invariants.SERIALIZABLE, GARBAGE, "transaction d read x > [1]"),
                 broken(
                         LINEARIZABLE,
                         "'read x → nothing' (run, call 2) cannot be linearized with 'write x a'"
@@ -691,7 +739,7 @@ class InvariantTest {
         assertThat(invariant.judge(trace, ThreeRegions.RULES).answer())
                 .isEqualTo(
                         // Nothing was called.
-                        invariant == LINEARIZABLE || invariant == NO_ACKNOWLEDGED_WRITE_LOST
+                        HistoryCheck.named(invariant.key()).isPresent()
                                 ? Answer.INCONCLUSIVE
                                 : Answer.HELD);
     }
@@ -1312,7 +1360,7 @@ class InvariantTest {
     void everyRunIsJudgedByAllButThoseThatAScenarioHasToName() {
         assertThat(Invariant.judgeAll(ThreeRegions.result().trace(), ThreeRegions.RULES))
                 .extracting(Judgement::name)
-                .hasSize(Invariant.all().size() - 3)
+                .hasSize(Invariant.all().size() - 1 - HistoryCheck.values().length)
                 .doesNotContain(
                         "no-unnecessary-failure", "no-acknowledged-write-lost", "linearizable");
     }
@@ -1334,6 +1382,17 @@ class InvariantTest {
             builder.at(10 * (i + 1), observations[i]);
         }
         return new Broken(invariant, sentence, builder.build());
+    }
+
+    /// The same for calls in a row, each with its result, as in `read x > 3`.
+    private static Broken called(Invariant invariant, String sentence, String... calls) {
+        var lines = new Observation[2 * calls.length];
+        for (int i = 0; i < calls.length; i++) {
+            var parts = calls[i].split(" >", 2);
+            lines[2 * i] = new Printed("call " + (i + 1) + ": " + parts[0], false);
+            lines[2 * i + 1] = new Printed("call " + (i + 1) + " returned" + parts[1], false);
+        }
+        return broken(invariant, sentence, lines);
     }
 
     /// The same in a system of three partitions.

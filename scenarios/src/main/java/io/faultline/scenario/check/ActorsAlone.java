@@ -1,6 +1,7 @@
 package io.faultline.scenario.check;
 
 import io.faultline.model.Protocol;
+import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.FormerDefaults;
 import io.faultline.scenario.Judge;
@@ -36,12 +37,7 @@ public record ActorsAlone(Bindings bindings, Problems problems) {
 
     /// Names that say something of any system.
     private static final Set<String> OF_ALL =
-            Set.of(
-                    "time-monotone",
-                    "message-lost",
-                    "linearizable",
-                    "no-acknowledged-write-lost",
-                    "programs-up");
+            Set.of("time-monotone", "message-lost", "programs-up");
 
     void check() {
         if (bindings.at("topology.partitions", Integer.class).map(Binding::value).orElse(1) != 0) {
@@ -57,6 +53,7 @@ public record ActorsAlone(Bindings bindings, Problems problems) {
                             && !isMeasured(name.value());
             if ((isExpected || isMetric)
                     && !OF_ALL.contains(name.value())
+                    && HistoryCheck.named(name.value()).isEmpty()
                     && !isOfPrograms(name.value())
                     && !Own.isMeant(name.value())) {
                 refuse(name.value(), name.place());

@@ -39,6 +39,16 @@ record Call(
         return new Call(client, id, operation, object, arguments, begin, end, result);
     }
 
+    /// The same call as an operation on another object.
+    Call as(Operation kind, String other, String argument, String response) {
+        return new Call(client, id, kind, other, List.of(argument), begin, end, response);
+    }
+
+    /// The client, and the part of the call's number before a dot: `2.17` belongs to session 2.
+    String session() {
+        return client + " " + id.substring(0, id.indexOf('.') + 1);
+    }
+
     Call opened() {
         return returning(NEVER, "");
     }
@@ -68,9 +78,9 @@ record Call(
     Optional<String> value() {
         var value =
                 switch (operation) {
-                    case WRITE, SWAP, ADD, REMOVE, CONTAINS -> values.getLast();
+                    case WRITE, SWAP, ADD, REMOVE, CONTAINS, APPEND -> values.getLast();
                     case READ, TAKE -> result;
-                    case LIST, ACQUIRE, RELEASE -> "";
+                    case LIST, ACQUIRE, RELEASE, SCAN, TRANSFER, BALANCES, TRANSACTION -> "";
                 };
         return Optional.of(value).filter(it -> !it.isEmpty());
     }
@@ -83,8 +93,8 @@ record Call(
     /// Whether it may change its object.
     boolean mutates() {
         return switch (operation) {
-            case READ, CONTAINS, LIST -> false;
-            case WRITE, ACQUIRE, RELEASE -> true;
+            case READ, CONTAINS, LIST, SCAN, BALANCES -> false;
+            case WRITE, ACQUIRE, RELEASE, APPEND, TRANSFER, TRANSACTION -> true;
             case SWAP, ADD, REMOVE -> !result.equals(FALSE);
             case TAKE -> !isSnapshot();
         };
@@ -94,9 +104,9 @@ record Call(
     boolean observes() {
         return !isOpen()
                 && switch (operation) {
-                    case READ, LIST, TAKE, ACQUIRE -> true;
-                    case WRITE, RELEASE -> false;
-                    case SWAP, ADD, REMOVE, CONTAINS -> !result.isEmpty();
+                    case READ, LIST, TAKE, ACQUIRE, SCAN, BALANCES -> true;
+                    case WRITE, RELEASE, APPEND, TRANSFER -> false;
+                    case SWAP, ADD, REMOVE, CONTAINS, TRANSACTION -> !result.isEmpty();
                 };
     }
 

@@ -109,8 +109,12 @@ record CallLine(String style, String id, Content content) {
         var values =
                 switch (operation) {
                     case READ, TAKE, ACQUIRE, RELEASE -> text.isEmpty() ? List.<String>of() : null;
-                    case WRITE, ADD, REMOVE, CONTAINS -> text.isEmpty() ? null : List.of(text);
-                    case LIST -> List.of(text.isEmpty() ? object : text);
+                    case WRITE, ADD, REMOVE, CONTAINS, APPEND, SCAN ->
+                            text.isEmpty() ? null : List.of(text);
+                    case LIST, BALANCES -> List.of(text.isEmpty() ? object : text);
+                    case TRANSFER ->
+                            SPACE.split(text).length == 3 ? List.of(SPACE.split(text)) : null;
+                    case TRANSACTION -> Transaction.isWellFormed(text) ? List.of(text) : null;
                     case SWAP -> SPACE.split(text).length == 2 ? List.of(SPACE.split(text)) : null;
                 };
         return Optional.ofNullable(values);

@@ -37,7 +37,7 @@ record CallLog(
     private static final Comparator<Call> BY_BEGIN = Comparator.comparingInt(Call::begin);
 
     /// Objects of different types may share a name.
-    private record Key(String object, boolean isCollection, boolean isLock) {}
+    private record Key(String object, History.Type type) {}
 
     static CallLog of(Trace trace) {
         var clients = new LinkedHashMap<String, ClientLog>();
@@ -77,11 +77,7 @@ record CallLog(
             Collection<ClientLog> logs, Trace trace, List<UnreadLine> unread) {
         var objects = new LinkedHashMap<Key, List<Call>>();
         for (var call : merge(logs, log -> log.calls(false))) {
-            var key =
-                    new Key(
-                            call.object(),
-                            call.operation().isOfSets(),
-                            call.operation().isOfLocks());
+            var key = new Key(call.object(), History.Type.of(call.operation()));
             objects.computeIfAbsent(key, _ -> new ArrayList<>()).add(call);
         }
         var releases = merge(logs, ClientLog::releases);
@@ -93,7 +89,9 @@ record CallLog(
             unread.addAll(responses.unread());
             var history =
                     History.of(
-                            key.isLock() ? withReleases(understood, releases) : understood,
+                            key.type() == History.Type.LOCK
+                                    ? withReleases(understood, releases)
+                                    : understood,
                             calls.getFirst());
             // From a call that was not understood on, the state of its object is unknown.
             histories.add(
@@ -116,6 +114,26 @@ record CallLog(
         return Stream.concat(
                         calls.stream(),
                         releases.stream().filter(it -> holders.contains(it.values())))
+                .sorted(BY_BEGIN)
+                .toList();
+    }
+
+    List<History> histories(History.Type type) {
+        return histories.stream().filter(history -> history.type() == type).toList();
+    }
+
+    /// The sets, the queues, and the lists that only grow.
+    List<History> collections() {
+        return histories.stream().flatMap(history -> history.asCollection().stream()).toList();
+    }
+
+    /// The calls that ask for all items of a collection or of a copy of it, in order of invocation.
+    List<Call> listings(History collection) {
+        return Stream.concat(
+                        collection.all(Operation.LIST).stream(),
+                        histories(History.Type.COPY).stream()
+                                .filter(copy -> copy.object().equals(collection.object()))
+                                .flatMap(copy -> copy.calls().stream()))
                 .sorted(BY_BEGIN)
                 .toList();
     }

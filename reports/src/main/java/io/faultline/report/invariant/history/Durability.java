@@ -26,14 +26,7 @@ public final class Durability {
         for (var history : collections(log)) {
             var inventory = new Inventory(history);
             inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, trace)));
-            for (var duplicate : inventory.duplicates()) {
-                var read = duplicate.read();
-                anomalies.add(
-                        Anomaly.of(
-                                read,
-                                List.of(duplicate.write()),
-                                place(read) + " has a duplicate: " + duplicate.describe()));
-            }
+            inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate)));
             int count = inventory.reads().size();
             reads += count;
             if (history.firstAcknowledged(Operation.ADD) != Call.NEVER) {
@@ -79,7 +72,15 @@ public final class Durability {
         return log.histories().stream().filter(History::isCollection).toList();
     }
 
-    private static Anomaly anomaly(Loss loss, Trace trace) {
+    static Anomaly anomaly(Inventory.Duplicate duplicate) {
+        var read = duplicate.read();
+        return Anomaly.of(
+                read,
+                List.of(duplicate.write()),
+                place(read) + " has a duplicate: " + duplicate.describe());
+    }
+
+    static Anomaly anomaly(Loss loss, Trace trace) {
         var first = trace.get(loss.first().end()).time();
         var last = trace.get(loss.last().end()).time();
         return Anomaly.of(
@@ -99,7 +100,7 @@ public final class Durability {
     }
 
     /// The server that was asked, if the call names one, or else the object.
-    private static String place(Call read) {
+    static String place(Call read) {
         return read.is(Operation.LIST) ? read.values().getFirst() : read.object();
     }
 }

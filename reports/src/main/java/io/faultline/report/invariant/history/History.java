@@ -3,6 +3,7 @@ package io.faultline.report.invariant.history;
 import io.faultline.model.history.Operation;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The calls on one object that took effect or may have, in order of invocation.
 record History(String object, Type type, List<Call> calls) {
@@ -12,20 +13,70 @@ record History(String object, Type type, List<Call> calls) {
         LOCK,
         SET,
         /// A collection from which clients take. It is a multiset, in no particular order.
-        QUEUE
+        QUEUE,
+        /// A register to which clients append.
+        LIST,
+        /// The scans of the copies of a set.
+        COPY,
+        BANK,
+        /// Lists that are used in transactions.
+        DATABASE;
+
+        /// The type of an object, as far as one operation tells it.
+        static Type of(Operation operation) {
+            return switch (operation) {
+                case READ, WRITE, SWAP, APPEND -> REGISTER;
+                case ACQUIRE, RELEASE -> LOCK;
+                case ADD, REMOVE, CONTAINS, LIST, TAKE -> SET;
+                case SCAN -> COPY;
+                case TRANSFER, BALANCES -> BANK;
+                case TRANSACTION -> DATABASE;
+            };
+        }
+
+        /// Whether [Linearizability] has a model of it.
+        boolean hasModel() {
+            return this != COPY && this != BANK && this != DATABASE;
+        }
     }
 
     /// @param sample any call on the object
     static History of(List<Call> calls, Call sample) {
-        var type = sample.operation().isOfLocks() ? Type.LOCK : Type.REGISTER;
-        if (sample.operation().isOfSets()) {
-            type = calls.stream().anyMatch(call -> call.is(Operation.TAKE)) ? Type.QUEUE : Type.SET;
+        var type = Type.of(sample.operation());
+        if (calls.stream().anyMatch(call -> call.is(Operation.TAKE))) {
+            type = Type.QUEUE;
+        } else if (calls.stream().anyMatch(call -> call.is(Operation.APPEND))) {
+            type = Type.LIST;
         }
         return new History(sample.object(), type, calls);
     }
 
     boolean isCollection() {
         return type == Type.SET || type == Type.QUEUE;
+    }
+
+    /// The calls of one kind, answered or not.
+    List<Call> all(Operation operation) {
+        return calls.stream().filter(call -> call.is(operation)).toList();
+    }
+
+    /// The calls of one kind that got a response.
+    List<Call> answered(Operation operation) {
+        return calls.stream().filter(call -> call.is(operation) && !call.isOpen()).toList();
+    }
+
+    /// The history of a set or a queue. A list that only grows counts as a set, which a read lists.
+    Optional<History> asCollection() {
+        if (type != Type.LIST || !all(Operation.WRITE).isEmpty()) {
+            return Optional.of(this).filter(History::isCollection);
+        }
+        return Optional.of(new History(object, Type.SET, calls.stream().map(this::onSet).toList()));
+    }
+
+    private Call onSet(Call call) {
+        return call.is(Operation.APPEND)
+                ? call.as(Operation.ADD, object, call.item(), "")
+                : call.as(Operation.LIST, object, object, call.result());
     }
 
     /// The history as it was just before an entry of the trace.

@@ -19,17 +19,26 @@ public final class Linearizability {
         var log = CallLog.of(trace);
         var anomalies = new ArrayList<Anomaly>();
         var undecided = new ArrayList<String>();
-        for (var history : log.histories()) {
+        var histories = log.histories().stream().filter(it -> it.type().hasModel()).toList();
+        for (var history : histories) {
             var check = new ObjectCheck(history);
             check.anomaly().ifPresent(anomalies::add);
             if (!check.isDecided()) {
                 undecided.add(history.object());
             }
         }
-        var used = log.histories().stream().filter(it -> answered(it) > 0).toList();
+        var used = histories.stream().filter(it -> answered(it) > 0).toList();
         var unread =
                 used.stream().filter(it -> it.calls().stream().noneMatch(Call::observes)).toList();
         var coverage = new Coverage(used, unread);
+        if (histories.isEmpty() && !log.histories().isEmpty()) {
+            return Outcome.of(
+                    anomalies,
+                    Optional.of(
+                            "transfers, transactions and scans are not checked for linearizability,"
+                                    + " and there were no other calls"),
+                    "");
+        }
         var gap = log.gap().or(() -> gap(used, undecided)).or(coverage::gap);
         var held =
                 "the history is linearizable (%s on %s%s)"

@@ -45,6 +45,14 @@ final class ObjectCheck {
                                     history.calls(),
                                     () -> new LockModel(history.calls()));
                     case SET, QUEUE -> collection(history);
+                    case LIST ->
+                            sweep(
+                                    history.calls(),
+                                    history.calls(),
+                                    () -> new ListModel(history.calls()));
+                    case COPY, BANK, DATABASE ->
+                            throw new IllegalArgumentException(
+                                    "there is no model of a " + history.type());
                 };
     }
 

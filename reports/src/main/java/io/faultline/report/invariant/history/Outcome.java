@@ -2,6 +2,7 @@ package io.faultline.report.invariant.history;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// The result of checking the histories of a run.
 ///
@@ -12,5 +13,11 @@ public record Outcome(List<Anomaly> anomalies, boolean isConclusive, String find
 
     public Outcome {
         anomalies = anomalies.stream().sorted(Comparator.comparingInt(Anomaly::entry)).toList();
+    }
+
+    /// @param gap why the check proves nothing, if that is so
+    /// @param held the sentence to report otherwise
+    static Outcome of(List<Anomaly> anomalies, Optional<String> gap, String held) {
+        return new Outcome(anomalies, gap.isEmpty(), gap.orElse(held));
     }
 }

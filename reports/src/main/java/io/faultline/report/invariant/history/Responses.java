@@ -23,19 +23,24 @@ final class Responses {
     private final boolean hasBrackets;
     private final boolean hasCommas;
     private final boolean isListed;
+    private final boolean isList;
     private final List<Call> calls = new ArrayList<>();
     private final List<UnreadLine> unread = new ArrayList<>();
 
     Responses(List<Call> reported, Trace trace) {
         this.trace = trace;
         for (var call : reported) {
-            if (call.is(Operation.WRITE) || call.is(Operation.SWAP) || call.is(Operation.ADD)) {
+            if (call.is(Operation.WRITE)
+                    || call.is(Operation.SWAP)
+                    || call.is(Operation.ADD)
+                    || call.is(Operation.APPEND)) {
                 written.add(call.values().getLast());
             }
         }
         hasBrackets = written.stream().anyMatch(value -> value.startsWith("["));
         hasCommas = written.stream().anyMatch(value -> value.contains(","));
         isListed = reported.stream().anyMatch(call -> call.is(Operation.LIST) && !call.isOpen());
+        isList = reported.stream().anyMatch(call -> call.is(Operation.APPEND));
         reported.forEach(this::read);
     }
 
@@ -48,7 +53,15 @@ final class Responses {
     }
 
     private void read(Call call) {
-        if (call.is(Operation.ADD) && isListed && SPACE.matcher(call.item()).find()) {
+        if (isList && call.is(Operation.SWAP)) {
+            reject(
+                    call,
+                    call.begin(),
+                    "swaps a list; use only read, write and append",
+                    "swap " + call.object());
+        }
+        if ((call.is(Operation.ADD) && isListed || call.is(Operation.APPEND))
+                && SPACE.matcher(call.item()).find()) {
             var problem =
                     "adds an item that contains a space; remove the space, because spaces separate"
                             + " the items of a list";
@@ -58,8 +71,8 @@ final class Responses {
         var flag = result.length() > Call.FALSE.length() ? "" : result.toLowerCase(Locale.ROOT);
         boolean isFlag = flag.equals(Call.TRUE) || flag.equals(Call.FALSE);
         switch (call.operation()) {
-            case READ -> add(call, result);
-            case WRITE, RELEASE -> add(call, "");
+            case READ -> add(call, isList ? items(result) : result);
+            case WRITE, RELEASE, APPEND, TRANSFER -> add(call, "");
             case ADD -> add(call, isFlag ? flag : "");
             case ACQUIRE -> {
                 if (!flag.equals(Call.FALSE)) { // as from tryLock
@@ -72,7 +85,19 @@ final class Responses {
                 }
                 add(call, isFlag ? flag : "");
             }
-            case LIST -> add(call, items(result));
+            case LIST, SCAN -> add(call, items(result));
+            case BALANCES ->
+                    addIf(
+                            ConservedTotal.total(items(result)).isPresent(),
+                            call,
+                            items(result),
+                            "must return numbers");
+            case TRANSACTION ->
+                    addIf(
+                            Transaction.fits(call),
+                            call,
+                            result,
+                            "must return one list in brackets for each read, as in [1 2] []");
             case TAKE -> {
                 if (written.contains(result)) {
                     add(call, result);
@@ -85,6 +110,16 @@ final class Responses {
 
     private void add(Call call, String result) {
         calls.add(call.returning(call.end(), result));
+    }
+
+    /// A call whose response is not understood stays open.
+    private void addIf(boolean isUnderstood, Call call, String result, String problem) {
+        if (isUnderstood || call.isOpen()) {
+            add(call, result);
+        } else {
+            reject(call, call.end(), problem, "");
+            calls.add(call.opened());
+        }
     }
 
     private void reject(Call call, int entry, String problem, String invocation) {

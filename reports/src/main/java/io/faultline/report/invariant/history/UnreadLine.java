@@ -15,7 +15,7 @@ record UnreadLine(int entry, String client, String line, String problem, String 
     private static final int QUOTED = 100;
     private static final Pattern SEPARATOR = Pattern.compile("[\\s(),=]+");
     private static final Set<String> READ_ONLY =
-            Set.of("read", "list", "contains", "get", "peek", "size", "count");
+            Set.of("read", "list", "contains", "get", "peek", "size", "count", "scan", "balances");
 
     /// Whether the line may stand for a change to an object: it names that object, or none.
     boolean mayChange(String object) {

@@ -27,7 +27,18 @@ final class Witness {
     /// Names the calls that last changed or saw what a call disagrees about.
     static Anomaly of(Call stuck, List<Call> calls) {
         var witness = new Witness(stuck, calls);
-        return stuck.isSnapshot() ? witness.ofSnapshot() : witness.naming(_ -> true);
+        return stuck.isSnapshot() ? witness.ofSnapshot() : witness.ofValue();
+    }
+
+    /// For a list that only grows, an acknowledged item that a read lacks says it all.
+    private Anomaly ofValue() {
+        var seen = Set.copyOf(stuck.items());
+        return lastReturned(call -> call.is(Operation.APPEND) && !seen.contains(call.item()))
+                .filter(_ ->
+                        stuck.is(Operation.READ)
+                                && earlier.stream().noneMatch(it -> it.is(Operation.WRITE)))
+                .map(append -> naming(append::equals))
+                .orElseGet(() -> naming(_ -> true));
     }
 
     private Anomaly ofSnapshot() {

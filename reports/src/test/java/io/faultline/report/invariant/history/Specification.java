@@ -14,7 +14,7 @@ record Specification(Type type) {
 
     /// The value of a register, the holder of a lock, or the items of a collection.
     List<String> initial() {
-        return type == Type.REGISTER ? List.of("") : List.of();
+        return type == Type.REGISTER || type == Type.LIST ? List.of("") : List.of();
     }
 
     /// One way in which a call can go.
@@ -27,6 +27,9 @@ record Specification(Type type) {
         return switch (operation) {
             case READ, LIST -> List.of(new Step(String.join(" ", state), state));
             case WRITE -> List.of(new Step("", values));
+            case APPEND -> List.of(new Step("", List.of((state.getFirst() + " " + value).strip())));
+            case SCAN, TRANSFER, BALANCES, TRANSACTION ->
+                    throw new IllegalArgumentException(operation.name());
             case SWAP -> List.of(new Step(String.valueOf(has), has ? values.subList(1, 2) : state));
             case ACQUIRE -> state.isEmpty() ? List.of(new Step("", values)) : List.of();
             case RELEASE -> List.of(new Step("", without(state, value)));

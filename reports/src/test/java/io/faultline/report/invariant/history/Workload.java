@@ -2,6 +2,7 @@ package io.faultline.report.invariant.history;
 
 import static io.faultline.model.history.Operation.ACQUIRE;
 import static io.faultline.model.history.Operation.ADD;
+import static io.faultline.model.history.Operation.APPEND;
 import static io.faultline.model.history.Operation.CONTAINS;
 import static io.faultline.model.history.Operation.LIST;
 import static io.faultline.model.history.Operation.READ;
@@ -39,7 +40,10 @@ enum Workload {
     LISTED_REPEATED_JOBS(Type.QUEUE, true, List.of(ADD, ADD, TAKE, TAKE, TAKE, LIST)),
     LISTED_QUEUE(
             Type.QUEUE, true, List.of(ADD, ADD, ADD, TAKE, TAKE, TAKE, LIST, REMOVE, CONTAINS)),
-    LOCK(Type.LOCK, false, List.of(ACQUIRE, RELEASE));
+    LOCK(Type.LOCK, false, List.of(ACQUIRE, RELEASE)),
+    UNIQUE_APPENDS(Type.LIST, false, List.of(READ, APPEND)),
+    REPEATED_APPENDS(Type.LIST, true, List.of(READ, APPEND)),
+    OVERWRITTEN_LIST(Type.LIST, true, List.of(READ, READ, APPEND, APPEND, WRITE));
 
     private final Type type;
     private final boolean repeats;
@@ -111,7 +115,7 @@ enum Workload {
                         case READ, TAKE -> List.<String>of();
                         case ACQUIRE, RELEASE, LIST -> List.of(name);
                         case SWAP -> List.of(repeats ? value() : state.getFirst(), value());
-                        case WRITE, ADD, REMOVE, CONTAINS -> List.of(value());
+                        default -> List.of(value());
                     };
             current[client] = calls.size();
             calls.add(

@@ -1,0 +1,120 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.text.Quantity;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks that transfers neither create nor destroy money, as in Jepsen's bank test. The expected
+/// total is that of a read before the first transfer.
+final class ConservedTotal {
+
+    private static final int SUSPECTS = 4;
+
+    /// Adding numbers with larger exponents could exhaust the memory.
+    private static final int LARGEST_SCALE = 100;
+
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>();
+    private final List<String> held = new ArrayList<>();
+
+    private ConservedTotal() {}
+
+    static Outcome check(Trace trace) {
+        var log = CallLog.of(trace);
+        var check = new ConservedTotal();
+        log.histories(History.Type.BANK).forEach(check::bank);
+        if (check.held.isEmpty()) {
+            check.gaps.add("no client reported a 'transfer', so nothing was checked");
+        }
+        return Outcome.of(
+                check.anomalies,
+                log.gap().or(() -> check.gaps.stream().findFirst()),
+                String.join("; ", check.held));
+    }
+
+    /// The sum of numbers that are separated by spaces; empty if there is anything else.
+    static Optional<BigDecimal> total(String balances) {
+        try {
+            var numbers =
+                    Stream.of(balances.split(" "))
+                            .filter(it -> !it.isEmpty())
+                            .map(BigDecimal::new)
+                            .toList();
+            return numbers.stream().anyMatch(it -> Math.abs(it.scale()) > LARGEST_SCALE)
+                    ? Optional.empty()
+                    : Optional.of(numbers.stream().reduce(BigDecimal.ZERO, BigDecimal::add));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static BigDecimal total(Call read) {
+        return total(read.result()).orElseThrow();
+    }
+
+    private void bank(History bank) {
+        var transfers = bank.all(Operation.TRANSFER);
+        if (transfers.isEmpty()) {
+            return;
+        }
+        var reads =
+                bank.answered(Operation.BALANCES).stream()
+                        .sorted(Comparator.comparingInt(Call::end))
+                        .toList();
+        var initial =
+                reads.reversed().stream()
+                        .filter(it -> it.end() < transfers.getFirst().begin())
+                        .findFirst();
+        if (initial.isEmpty()) {
+            gaps.add(
+                    "the balances of '%s' were not read before the first transfer, so their total is unknown"
+                            .formatted(bank.object()));
+            return;
+        }
+        var first = initial.get();
+        var later = reads.stream().filter(it -> it.end() > first.end()).toList();
+        var correct = first;
+        for (var read : later) {
+            if (total(read).compareTo(total(first)) != 0) {
+                anomalies.add(anomaly(read, correct, transfers));
+                break;
+            }
+            correct = read;
+        }
+        if (later.stream().allMatch(it -> it.result().equals(first.result()))) {
+            gaps.add("no read of '%s' showed the effect of a transfer".formatted(bank.object()));
+        }
+        held.add(
+                "the total of '%s' was %s in all %s (%s)"
+                        .formatted(
+                                bank.object(),
+                                total(first).toPlainString(),
+                                Quantity.count(later.size() + 1, "read"),
+                                Quantity.count(
+                                        bank.answered(Operation.TRANSFER).size(), "transfer")));
+    }
+
+    /// Names the last correct read, and the latest transfers that may have taken effect since.
+    private static Anomaly anomaly(Call read, Call correct, List<Call> transfers) {
+        var suspects =
+                transfers.reversed().stream()
+                        .filter(it -> it.begin() < read.end() && it.end() > correct.begin())
+                        .limit(SUSPECTS);
+        return Anomaly.of(
+                read,
+                Stream.concat(Stream.of(correct), suspects).toList(),
+                "the total of '%s' is %s instead of %s: %s"
+                        .formatted(
+                                read.object(),
+                                total(read).toPlainString(),
+                                total(correct).toPlainString(),
+                                read.describe()));
+    }
+}

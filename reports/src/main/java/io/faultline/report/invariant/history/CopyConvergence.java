@@ -1,0 +1,148 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks that the servers and copies of a set end up with the same items, whether or not their
+/// writes were acknowledged. An item that one of them listed after the last write must be in the
+/// last read of every other, if that read began later. So a delayed write that lands between two
+/// reads is no violation.
+final class CopyConvergence {
+
+    private final CallLog log;
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>();
+    private final List<String> agreed = new ArrayList<>();
+
+    private CopyConvergence(CallLog log) {
+        this.log = log;
+    }
+
+    static Outcome check(Trace trace) {
+        var check = new CopyConvergence(CallLog.of(trace));
+        check.log.histories(History.Type.SET).forEach(check::set);
+        if (check.agreed.isEmpty()) {
+            check.gaps.add(
+                    "no set was read in two places, so nothing was checked; a client needs a 'copy'"
+                            + " or several hosts");
+        }
+        return Outcome.of(
+                check.anomalies,
+                check.log.gap().or(() -> check.gaps.stream().findFirst()),
+                String.join("; ", check.agreed));
+    }
+
+    private void set(History history) {
+        var places = finalReads(history);
+        if (places.size() < 2) {
+            return;
+        }
+        var writes = new HashMap<String, Call>(); // looked up, never iterated
+        Stream.concat(refused(history, Operation.ADD), history.all(Operation.ADD).stream())
+                .forEach(add -> writes.put(add.item(), add));
+        history.all(Operation.REMOVE).forEach(remove -> writes.remove(remove.item()));
+        places.forEach((place, reads) -> {
+            if (reads.isEmpty()) {
+                gaps.add(
+                        "%s did not respond to a read of '%s' after the last write"
+                                .formatted(place, history.object()));
+            }
+        });
+        var answered = places.values().stream().filter(reads -> !reads.isEmpty()).toList();
+        var compared = new HashSet<String>();
+        for (var reads : answered) {
+            var last = reads.getLast();
+            answered.stream()
+                    .filter(others -> !others.equals(reads))
+                    .flatMap(others -> before(last, others).stream())
+                    .flatMap(other -> difference(last, other, writes, compared).stream())
+                    .findFirst()
+                    .ifPresent(anomalies::add);
+        }
+        if (compared.isEmpty()) {
+            gaps.add(
+                    "no read of '%s' returned an item that a client had written"
+                            .formatted(history.object()));
+        }
+        agreed.add(
+                "%s have the same %s"
+                        .formatted(
+                                String.join(", ", places.keySet()),
+                                Quantity.count(compared.size(), "item")));
+    }
+
+    private Stream<Call> refused(History history, Operation operation) {
+        return log.refused().stream()
+                .filter(it -> it.is(operation) && it.object().equals(history.object()));
+    }
+
+    /// For each place that was asked, the answered reads that began after the last write.
+    private Map<String, List<Call>> finalReads(History history) {
+        int lastWrite =
+                history.calls().stream()
+                        .filter(Call::mutates)
+                        .mapToInt(it -> it.isOpen() ? it.begin() : it.end())
+                        .max()
+                        .orElse(-1);
+        return Stream.of(
+                        log.listings(history).stream(),
+                        refused(history, Operation.LIST),
+                        refused(history, Operation.SCAN))
+                .flatMap(calls -> calls)
+                .collect(
+                        Collectors.groupingBy(
+                                CopyConvergence::place,
+                                LinkedHashMap::new,
+                                Collectors.filtering(
+                                        it -> !it.isOpen() && it.begin() > lastWrite,
+                                        Collectors.toList())));
+    }
+
+    private static String place(Call read) {
+        return read.values().getFirst();
+    }
+
+    /// The latest of some reads that ended before a read began.
+    private Optional<Call> before(Call read, List<Call> others) {
+        var earlier = others.reversed().stream().filter(it -> it.end() < read.begin()).findFirst();
+        if (earlier.isEmpty()) {
+            gaps.add(
+                    "%s was not read again after %s had responded, so the two were not compared"
+                            .formatted(place(read), place(others.getFirst())));
+        }
+        return earlier;
+    }
+
+    private static Optional<Anomaly> difference(
+            Call last, Call other, Map<String, Call> writes, Set<String> compared) {
+        var expected = other.items().stream().filter(writes::containsKey).distinct().toList();
+        compared.addAll(expected);
+        var found = Set.copyOf(last.items());
+        var missing = expected.stream().filter(item -> !found.contains(item)).toList();
+        return missing.stream()
+                .findFirst()
+                .map(first ->
+                        Anomaly.of(
+                                last,
+                                List.of(other, writes.get(first)),
+                                "%s is missing %s that %s has: '%s'%s"
+                                        .formatted(
+                                                place(last),
+                                                Quantity.count(missing.size(), "item"),
+                                                place(other),
+                                                first,
+                                                missing.size() == 1 ? "" : ", …")));
+    }
+}

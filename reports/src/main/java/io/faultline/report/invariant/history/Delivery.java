@@ -1,0 +1,166 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks that items are neither lost nor duplicated. Unlike [Durability], it takes a loss only
+/// from the last read of each server, so a replica may lag before.
+final class Delivery {
+
+    private final Trace trace;
+    private final CallLog log;
+    private final List<History> collections;
+
+    private Delivery(Trace trace) {
+        this.trace = trace;
+        log = CallLog.of(trace);
+        collections = new ArrayList<>(log.collections());
+        log.histories(History.Type.DATABASE)
+                .forEach(it -> collections.addAll(Transaction.lists(it)));
+    }
+
+    static Outcome atLeastOnce(Trace trace) {
+        return new Delivery(trace).losses("lost");
+    }
+
+    static Outcome atMostOnce(Trace trace) {
+        return new Delivery(trace).duplicates();
+    }
+
+    static Outcome exactlyOnce(Trace trace) {
+        var delivery = new Delivery(trace);
+        var losses = delivery.losses("lost or duplicated");
+        var duplicates = delivery.duplicates();
+        var reported = losses.isConclusive() && !duplicates.isConclusive() ? duplicates : losses;
+        return new Outcome(
+                Stream.concat(losses.anomalies().stream(), duplicates.anomalies().stream())
+                        .toList(),
+                reported.isConclusive(),
+                reported.finding());
+    }
+
+    private Outcome losses(String excluded) {
+        var anomalies = new ArrayList<Anomaly>();
+        var written =
+                collections.stream().filter(it -> !it.answered(Operation.ADD).isEmpty()).toList();
+        var unread = new ArrayList<History>();
+        long checked = 0;
+        long late = 0;
+        for (var history : written) {
+            var inventory = new Inventory(withLastReads(history));
+            inventory.losses().forEach(loss -> anomalies.add(Durability.anomaly(loss, trace)));
+            var lastRead = inventory.reads().stream().mapToInt(Call::begin).max();
+            if (lastRead.isEmpty()) {
+                unread.add(history);
+                continue;
+            }
+            var adds = history.answered(Operation.ADD);
+            long before = adds.stream().filter(it -> it.end() < lastRead.getAsInt()).count();
+            checked += before;
+            late += adds.size() - before;
+        }
+        var coverage = new Coverage(written, unread);
+        return Outcome.of(
+                anomalies,
+                log.gap()
+                        .or(() ->
+                                written.isEmpty()
+                                        ? Optional.of(
+                                                "no 'add' or 'append' was acknowledged, so nothing"
+                                                        + " was checked")
+                                        : coverage.gap()),
+                "no write was %s (%s%s%s)"
+                        .formatted(
+                                excluded,
+                                Quantity.count(checked, "acknowledged write"),
+                                late == 0
+                                        ? ""
+                                        : "; " + Quantity.count(late) + " more after the last read",
+                                coverage.note()));
+    }
+
+    /// Of the reads of a set, keeps only the last answered list of each server.
+    private static History withLastReads(History history) {
+        if (history.type() == History.Type.QUEUE) {
+            return history;
+        }
+        var last = new HashMap<List<String>, Call>(); // looked up, never iterated
+        history.answered(Operation.LIST).forEach(list -> last.put(list.values(), list));
+        return new History(
+                history.object(),
+                history.type(),
+                history.calls().stream()
+                        .filter(it ->
+                                it.is(Operation.ADD)
+                                        || it.is(Operation.REMOVE)
+                                        || it.equals(last.get(it.values())))
+                        .toList());
+    }
+
+    private Outcome duplicates() {
+        var anomalies = new ArrayList<Anomaly>();
+        long reads = 0;
+        for (var history : collections) {
+            var reported = new HashSet<String>();
+            new Inventory(history)
+                    .duplicates().stream()
+                            .filter(duplicate -> reported.add(duplicate.item()))
+                            .forEach(duplicate -> anomalies.add(Durability.anomaly(duplicate)));
+            var written =
+                    history.all(Operation.ADD).stream().map(Call::item).collect(Collectors.toSet());
+            var answers =
+                    Stream.concat(
+                                    history.answered(Operation.LIST).stream(),
+                                    history.answered(Operation.TAKE).stream())
+                            .toList();
+            reads +=
+                    answers.stream()
+                            .filter(it -> it.items().stream().anyMatch(written::contains))
+                            .count();
+            anomalies.addAll(refusedButStored(history.object(), written, answers));
+        }
+        return Outcome.of(
+                anomalies,
+                reads == 0
+                        ? log.gap()
+                                .or(() ->
+                                        Optional.of(
+                                                "no read returned an item that a client had"
+                                                        + " written, so nothing was checked"))
+                        : log.gap(),
+                "no write was duplicated (%s)".formatted(Quantity.count(reads, "read")));
+    }
+
+    private List<Anomaly> refusedButStored(String object, Set<String> written, List<Call> reads) {
+        var refused = new HashMap<String, Call>(); // looked up, never iterated
+        log.refused().stream()
+                .filter(it -> it.is(Operation.ADD) || it.is(Operation.APPEND))
+                .filter(it -> it.object().equals(object) && !written.contains(it.item()))
+                .forEach(it -> refused.put(it.item(), it));
+        var anomalies = new ArrayList<Anomaly>();
+        for (var read : reads) {
+            for (var item : read.items()) {
+                var write = refused.remove(item);
+                if (write != null) {
+                    anomalies.add(
+                            Anomaly.of(
+                                    read,
+                                    List.of(write),
+                                    "%s has '%s', although its write was refused"
+                                            .formatted(Durability.place(read), item)));
+                }
+            }
+        }
+        return anomalies;
+    }
+}

@@ -1,0 +1,40 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The checks of client histories. Each is named like the guarantee that it decides.
+public enum HistoryCheck {
+    NO_ACKNOWLEDGED_WRITE_LOST(Durability::check),
+    LINEARIZABLE(Linearizability::check),
+    AT_LEAST_ONCE(Delivery::atLeastOnce),
+    AT_MOST_ONCE(Delivery::atMostOnce),
+    EXACTLY_ONCE(Delivery::exactlyOnce),
+    ORDER_PER_KEY(OrderPerKey::check),
+    READ_YOUR_WRITES(ReadYourWrites::check),
+    CONVERGENCE(CopyConvergence::check),
+    CONSERVED_TOTAL(ConservedTotal::check),
+    READ_COMMITTED(IsolationLevel.READ_COMMITTED::check),
+    SNAPSHOT_ISOLATION(IsolationLevel.SNAPSHOT_ISOLATION::check),
+    SERIALIZABLE(IsolationLevel.SERIALIZABLE::check);
+
+    private final Function<Trace, Outcome> checker;
+
+    HistoryCheck(Function<Trace, Outcome> checker) {
+        this.checker = checker;
+    }
+
+    /// @param name as in a scenario, such as `exactly-once`
+    public static Optional<HistoryCheck> named(String name) {
+        return Arrays.stream(values()).filter(it -> Kind.name(it).equals(name)).findFirst();
+    }
+
+    /// Checks all calls of a run.
+    public Outcome check(Trace trace) {
+        return checker.apply(trace);
+    }
+}

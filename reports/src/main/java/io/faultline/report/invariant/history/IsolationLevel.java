@@ -1,0 +1,57 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Optional;
+
+/// The isolation levels of Adya's *Weak Consistency* (1999). Each forbids all that the earlier ones
+/// forbid. None requires that the order of transactions agree with real time.
+enum IsolationLevel {
+    READ_COMMITTED,
+    SNAPSHOT_ISOLATION,
+    SERIALIZABLE;
+
+    /// Reports the first anomaly of each kind, and the cycle that the weakest level forbids.
+    Outcome check(Trace trace) {
+        var log = CallLog.of(trace);
+        var anomalies = new ArrayList<Anomaly>();
+        var gaps = new ArrayList<String>();
+        long transactions = 0;
+        long dependencies = 0;
+        for (var history : log.histories(History.Type.DATABASE)) {
+            var database = new ListAppend(history, log.refused());
+            var ambiguity = database.ambiguity();
+            if (ambiguity.isPresent()) {
+                gaps.add(ambiguity.get());
+                continue;
+            }
+            anomalies.addAll(database.anomalies());
+            if (this != READ_COMMITTED) {
+                database.lostUpdate().ifPresent(anomalies::add);
+            }
+            var graph = database.graph();
+            graph.cycle(this).ifPresent(anomalies::add);
+            transactions += history.calls().stream().filter(call -> !call.isOpen()).count();
+            dependencies += graph.size();
+            if (!graph.hasRead()) {
+                gaps.add(
+                        "no transaction on '%s' read what another had appended, so nothing was checked"
+                                .formatted(history.object()));
+            }
+        }
+        boolean isEmpty = transactions == 0;
+        return Outcome.of(
+                anomalies,
+                log.gap()
+                        .or(() -> gaps.stream().findFirst())
+                        .or(() ->
+                                Optional.of("no 'transaction' returned, so nothing was checked")
+                                        .filter(_ -> isEmpty)),
+                "no anomaly in %s (dependencies: %s)"
+                        .formatted(
+                                Quantity.count(transactions, "transaction"),
+                                Quantity.count(dependencies)));
+    }
+}

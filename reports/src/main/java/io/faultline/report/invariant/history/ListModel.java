@@ -1,0 +1,88 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.model.history.Operation;
+
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/// A list with `read`, `write` and `append`. It is empty at first.
+///
+/// A state is a node in the trie of all lists that were read. Lists that are no prefix of a later
+/// read are indistinguishable, so the order of appends that nobody sees is never explored.
+final class ListModel implements Model<Integer> {
+
+    private static final int EMPTY = 0;
+    private static final int UNSEEN = -1;
+
+    private record Branch(int parent, String item) {}
+
+    // All three are looked up, never iterated.
+    private final Map<Branch, Integer> trie = new HashMap<>();
+    private final Map<Integer, Integer> lastUse = new HashMap<>();
+    private final Map<Call, Integer> results = new IdentityHashMap<>();
+
+    ListModel(List<Call> calls) {
+        for (var read : calls) {
+            if (read.is(Operation.READ) && !read.isOpen()) {
+                int node = EMPTY;
+                lastUse.merge(node, read.end(), Math::max);
+                for (var item : read.items()) {
+                    node = trie.computeIfAbsent(new Branch(node, item), _ -> trie.size() + 1);
+                    lastUse.merge(node, read.end(), Math::max);
+                }
+                results.put(read, node);
+            }
+        }
+    }
+
+    @Override
+    public Integer initial() {
+        return EMPTY;
+    }
+
+    @Override
+    public String key(Call call) {
+        return "";
+    }
+
+    @Override
+    public boolean accepts(Integer list, Call call) {
+        return list.equals(call.is(Operation.READ) ? results.get(call) : after(list, call));
+    }
+
+    private Integer after(int list, Call call) {
+        int node = call.is(Operation.WRITE) ? EMPTY : list;
+        for (var item : call.item().split(" ")) {
+            node = trie.getOrDefault(new Branch(node, item), UNSEEN);
+        }
+        return node;
+    }
+
+    @Override
+    public boolean hides(Call step, Call call) {
+        return step.is(Operation.WRITE) && call.mutates();
+    }
+
+    @Override
+    public void steps(Position<Integer> position) {
+        for (var pending : position.available("")) {
+            int next =
+                    simplest(after(position.state(), pending.call()), position.due().call().end());
+            if (next != UNSEEN || pending.equals(position.due())) {
+                position.step(pending, next);
+            }
+        }
+    }
+
+    private int simplest(int list, int now) {
+        return lastUse.getOrDefault(list, -1) < now ? UNSEEN : list;
+    }
+
+    @Override
+    public UnaryOperator<Integer> end(Call call, Integer sample) {
+        return list -> simplest(list, call.end());
+    }
+}

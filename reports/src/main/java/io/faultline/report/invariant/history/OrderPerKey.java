@@ -1,0 +1,83 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Checks that an item is listed before every item of its key whose write began after its own was
+/// acknowledged. The key of an item is the part before its last dash. Only the first copy of an
+/// item counts, so redelivery is allowed.
+final class OrderPerKey {
+
+    private final List<Anomaly> anomalies = new ArrayList<>();
+
+    /// The invocations of the writes that were found after an earlier write of their key.
+    private final Set<Integer> ordered = new HashSet<>();
+
+    private OrderPerKey() {}
+
+    static Outcome check(Trace trace) {
+        var log = CallLog.of(trace);
+        var check = new OrderPerKey();
+        for (var history : log.collections()) {
+            var adds =
+                    history.all(Operation.ADD).stream().collect(Collectors.groupingBy(Call::item));
+            var reported = new HashSet<List<String>>();
+            for (var read : log.listings(history)) {
+                check.firstInversion(read, adds)
+                        .filter(_ -> reported.add(read.values()))
+                        .ifPresent(check.anomalies::add);
+            }
+        }
+        return Outcome.of(
+                check.anomalies,
+                log.gap()
+                        .or(() ->
+                                Optional.of(
+                                                "no read listed two successive writes of one key,"
+                                                        + " so nothing was checked")
+                                        .filter(_ -> check.ordered.isEmpty())),
+                "the items of each key are in order (%s compared)"
+                        .formatted(Quantity.count(check.ordered.size(), "write")));
+    }
+
+    private Optional<Anomaly> firstInversion(Call read, Map<String, List<Call>> adds) {
+        var latest = new HashMap<String, Call>(); // by key: the listed write that began last
+        for (var item : new LinkedHashSet<>(read.items())) {
+            var writes = adds.getOrDefault(item, List.of());
+            if (writes.size() != 1) {
+                continue; // An item that was written twice has no single place in the order.
+            }
+            var write = writes.getFirst();
+            var key = item.substring(0, item.lastIndexOf('-') + 1);
+            var before = latest.getOrDefault(key, write);
+            if (write.end() < before.begin()) {
+                return Optional.of(
+                        Anomaly.of(
+                                read,
+                                List.of(write, before),
+                                "%s has '%s' before '%s', which was acknowledged before '%s' was written"
+                                        .formatted(
+                                                read.values().getFirst(),
+                                                before.item(),
+                                                item,
+                                                before.item())));
+            }
+            if (before.end() < write.begin()) {
+                ordered.add(write.begin());
+            }
+            latest.put(key, write.begin() < before.begin() ? before : write);
+        }
+        return Optional.empty();
+    }
+}

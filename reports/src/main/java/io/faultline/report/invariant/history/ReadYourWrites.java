@@ -1,0 +1,125 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Checks that a read reflects the writes that were acknowledged to its [session][Call#session]
+/// (Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994).
+final class ReadYourWrites {
+
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private long reads;
+
+    private ReadYourWrites() {}
+
+    static Outcome check(Trace trace) {
+        var log = CallLog.of(trace);
+        var check = new ReadYourWrites();
+        log.histories(History.Type.REGISTER).forEach(check::register);
+        for (var history : log.histories()) {
+            history.asCollection()
+                    .filter(it -> it.type() == History.Type.SET)
+                    .ifPresent(check::set);
+        }
+        return Outcome.of(
+                check.anomalies,
+                log.gap()
+                        .or(() ->
+                                Optional.of(
+                                                "no session read what it had written, so nothing"
+                                                        + " was checked; a client needs a 'read'")
+                                        .filter(_ -> check.reads == 0)),
+                "every session saw its own writes (%s)"
+                        .formatted(Quantity.count(check.reads, "read")));
+    }
+
+    private static Collection<List<Call>> sessions(History history) {
+        return history.calls().stream()
+                .filter(call -> !call.isOpen())
+                .collect(
+                        Collectors.groupingBy(
+                                Call::session, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private void set(History history) {
+        var removed =
+                history.all(Operation.REMOVE).stream().map(Call::item).collect(Collectors.toSet());
+        for (var session : sessions(history)) {
+            var adds =
+                    session.stream()
+                            .filter(it -> it.is(Operation.ADD) && !removed.contains(it.item()))
+                            .toList();
+            for (var read : session) {
+                if (read.is(Operation.LIST)) {
+                    var items = Set.copyOf(read.items());
+                    compare(read, adds, add -> !items.contains(add.item()));
+                } else if (read.is(Operation.CONTAINS) && read.observes()) {
+                    compare(
+                            read,
+                            adds.stream().filter(it -> it.item().equals(read.item())).toList(),
+                            _ -> read.result().equals(Call.FALSE));
+                }
+            }
+        }
+    }
+
+    /// A read misses a write if all writes of the value that it returns ended before that one
+    /// began.
+    private void register(History history) {
+        var writers =
+                history.calls().stream()
+                        .filter(Call::mutates)
+                        .collect(Collectors.groupingBy(it -> it.values().getLast()));
+        for (var session : sessions(history)) {
+            var writes =
+                    session.stream()
+                            .filter(it ->
+                                    it.is(Operation.WRITE)
+                                            || it.is(Operation.SWAP)
+                                                    && it.result().equals(Call.TRUE))
+                            .toList();
+            for (var read : session) {
+                if (read.is(Operation.READ)) {
+                    int written =
+                            writers.getOrDefault(read.result(), List.of()).stream()
+                                    .filter(it -> it.begin() < read.end())
+                                    .mapToInt(Call::end)
+                                    .max()
+                                    .orElse(-1);
+                    compare(read, writes, write -> written < write.begin());
+                }
+            }
+        }
+    }
+
+    private void compare(Call read, List<Call> writes, Predicate<Call> isMissed) {
+        var earlier = writes.reversed().stream().filter(it -> it.end() < read.begin()).toList();
+        reads += earlier.isEmpty() ? 0 : 1;
+        earlier.stream()
+                .filter(isMissed)
+                .findFirst()
+                .ifPresent(write ->
+                        anomalies.add(
+                                Anomaly.of(
+                                        read,
+                                        List.of(write),
+                                        "call %s of %s did not see '%s', which its session had written to %s in call %s"
+                                                .formatted(
+                                                        read.id(),
+                                                        read.client(),
+                                                        write.values().getLast(),
+                                                        write.object(),
+                                                        write.id()))));
+    }
+}
