@@ -149,7 +149,9 @@ final class Draw {
             return hint.apply(this);
         }
         var absent = component.absent();
-        if (FOR_ALL_MESSAGES.contains(owner) && component.name().equals("messages")) {
+        // A service and its clients send none of the model's kinds of messages.
+        boolean isForAll = FOR_ALL_MESSAGES.contains(owner) || system.clients().isPresent();
+        if (isForAll && component.name().equals("messages")) {
             return absent.orElseThrow();
         }
         boolean given = absent.isEmpty() || random.nextBoolean(0.5);

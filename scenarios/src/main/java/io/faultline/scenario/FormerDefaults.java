@@ -39,6 +39,7 @@ public final class FormerDefaults {
                             added(Gossip.class, "members", "partitions"),
                             added(Fixed.class, "placement"),
                             added(Scenario.class, "programs"),
+                            added(Scenario.class, "clients"),
                             added(Scenario.class, "roles"),
                             added(Topology.class, "names")));
 

@@ -157,7 +157,8 @@ public record Run(Result result, SimulationOutput remains) {
 
     /// Judges what a simulation has left behind, which is read once for all that is said of it, as
     /// far as that needs most of it.
-    static Run judged(Scenario scenario, Options options, SimulationOutput remains) {
+    static Run judged(Scenario planned, Options options, SimulationOutput remains) {
+        var scenario = planned.asRun(remains.trace());
         var judge = new Judge(scenario, options.alteration().without());
         var trace = remains.trace();
         var outcome = remains.outcome();

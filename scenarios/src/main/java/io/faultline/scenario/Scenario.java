@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.model.Bytes;
 import io.faultline.model.Changed;
 import io.faultline.model.Protocol;
@@ -9,8 +11,10 @@ import io.faultline.model.fault.Budget;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.workload.Workload;
+import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.Literal;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +37,10 @@ public record Scenario(
                         "the unmodified applications that form the system under test; each runs on"
                                 + " a host named after it; default: none")
                 Optional<Programs> programs,
+        @Setting(
+                        "HTTP and Kafka clients of the programs; each runs on a host named after"
+                                + " it; default: none")
+                Optional<Clients> clients,
         @Setting(
                         "roles of programs that faults can target, by name, and how each is"
                                 + " recognised; default: none")
@@ -96,6 +104,28 @@ public record Scenario(
     public Scenario drawn() {
         return swarm.map(s -> Changed.in(this, "faults", s.plan(this), "swarm", Optional.empty()))
                 .orElse(this);
+    }
+
+    /// The same scenario with the warm-up of one of its runs, which lasts until its clients are
+    /// ready.
+    public Scenario asRun(Trace trace) {
+        return clients.map(it ->
+                        withWarmup(
+                                it.warmup(phases.warmup(), trace)
+                                        .orElseGet(() -> it.longestWarmup(phases.warmup()))))
+                .orElse(this);
+    }
+
+    /// The time by which every run has ended, however late its clients become ready.
+    public SimTime latestEnd() {
+        return clients.map(it -> withWarmup(it.longestWarmup(phases.warmup())))
+                .orElse(this)
+                .phases
+                .end();
+    }
+
+    private Scenario withWarmup(Duration warmup) {
+        return Changed.in(this, "phases", Changed.in(phases, "warmup", warmup));
     }
 
     /// The sizes of data that its faults wait for, or that it expects to be received.

@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import io.faultline.scenario.check.ScenarioChecks;
 import io.faultline.scenario.check.Stranded;
+import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.FormerKeys;
@@ -112,13 +113,15 @@ public final class ScenarioParser {
 
     /// Reads a tree that already has the command line's settings.
     Written read(Mapping changed, Optional<Path> folder, Problems problems) {
-        var filled = Parameters.fill(changed, PARAMS, KEYS, problems);
+        var filled =
+                Parameters.fill(ClientDefaults.escapePlaceholders(changed), PARAMS, KEYS, problems);
         var inputs = new Inputs(folder, problems, remarks);
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.fill(filled, inputs);
         boolean hasPrograms = version.isNewest();
-        var system = hasPrograms ? new ProgramPaths(inputs).fill(preset) : preset;
+        var system =
+                hasPrograms ? ClientDefaults.fill(new ProgramPaths(inputs).fill(preset)) : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
         new ScenarioChecks(binder.bindings(), vocabulary, problems).check();

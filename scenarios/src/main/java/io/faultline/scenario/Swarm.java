@@ -50,9 +50,15 @@ public record Swarm(
                                         + " value",
                         byDefault = "100%")
                 Probability strength,
-        @Setting("the kinds of faults to generate; default: all kinds") List<String> kinds,
+        @Setting(
+                        "the kinds of faults to generate; default: all kinds, or with clients those"
+                                + " that destroy no stored data")
+                List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
-        @Setting("the nodes that generated faults may target; default: all") List<NodeId> nodes,
+        @Setting(
+                        "the nodes that generated faults may target; default: all but the hosts of"
+                                + " clients")
+                List<NodeId> nodes,
         @Setting(
                         value = "whether generated faults replace the scenario's own faults",
                         byDefault = "false")

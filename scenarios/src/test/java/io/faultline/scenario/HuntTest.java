@@ -124,6 +124,7 @@ class HuntTest {
                 scenario.seed(),
                 scenario.params(),
                 scenario.programs(),
+                scenario.clients(),
                 scenario.roles(),
                 scenario.topology(),
                 scenario.protocol(),

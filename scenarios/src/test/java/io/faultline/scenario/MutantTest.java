@@ -576,7 +576,11 @@ class MutantTest {
 
     @Test
     void everyInvariantHasAMutant() {
-        assertThat(mutants().flatMap(mutant -> mutant.trips().stream()).distinct())
+        assertThat(
+                        Stream.concat(
+                                        mutants().flatMap(mutant -> mutant.trips().stream()),
+                                        DeclaredClientsTest.tripped())
+                                .distinct())
                 .containsExactlyInAnyOrderElementsOf(
                         Invariant.all().stream().map(Invariant::key).toList());
     }

@@ -81,6 +81,7 @@ class ScenarioWriterTest {
                 scenario.seed(),
                 scenario.params(),
                 scenario.programs(),
+                scenario.clients(),
                 scenario.roles(),
                 scenario.topology(),
                 scenario.protocol(),

@@ -117,7 +117,7 @@ final class DebugOptions {
     }
 
     private static void checkTime(String option, SimTime time, Scenario scenario) {
-        var end = scenario.phases().end();
+        var end = scenario.latestEnd();
         if (time.isAfter(end)) {
             throw new Misuse(
                     "%s must not be later than the end of the run, %s; got %s"

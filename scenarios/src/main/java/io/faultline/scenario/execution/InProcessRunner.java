@@ -6,6 +6,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
+import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
@@ -56,13 +57,10 @@ public final class InProcessRunner implements Runner {
         Ended ended;
         try {
             options.watcher().runs(Running.of(simulation));
-            alteration.reroll().ifPresent(reroll -> reroll(simulation, reroll));
+            alteration.reroll().ifPresent(reroll -> reroll(ready, reroll));
             ended =
-                    AbortWatch.of(scenario)
-                            .run(
-                                    simulation,
-                                    hangs.around(
-                                            end -> stops.runUntil(end, simulation, ready.world)));
+                    ready.clients.run(
+                            hangs.around(end -> stops.runUntil(end, simulation, ready.world)));
         } catch (SimulationException broken) {
             failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
             ended =
@@ -146,11 +144,13 @@ public final class InProcessRunner implements Runner {
                 new Simulation(
                         new Simulation.Settings(
                                 scenario.seed(), scenario.limits().events(), "", Agenda.LADDER));
-        simulation.within(() -> prepare(scenario.drawn(), Alteration.NONE, rerolls));
+        var drawn = scenario.drawn();
+        simulation.within(() ->
+                prepare(drawn, Alteration.NONE, rerolls, new ClientPhases(drawn, simulation)));
         return simulation;
     }
 
-    private record Ready(Simulation simulation, World world) {}
+    private record Ready(Simulation simulation, World world, ClientPhases clients) {}
 
     private static Ready ready(
             Scenario scenario, Alteration alteration, String replay, Agenda agenda) {
@@ -159,21 +159,26 @@ public final class InProcessRunner implements Runner {
                         new Simulation.Settings(
                                 scenario.seed(), scenario.limits().events(), replay, agenda));
         var world = new AtomicReference<World>();
-        simulation.within(() -> world.set(prepare(scenario.drawn(), alteration, List.of())));
-        return new Ready(simulation, world.get());
+        var drawn = scenario.drawn();
+        var clients = new ClientPhases(drawn, simulation);
+        simulation.within(() -> world.set(prepare(drawn, alteration, List.of(), clients)));
+        return new Ready(simulation, world.get(), clients);
     }
 
     /// Runs until the instant of a reroll, and changes the seed there.
-    private static void reroll(Simulation simulation, Reroll reroll) {
+    private static void reroll(Ready ready, Reroll reroll) {
+        var simulation = ready.simulation;
         if (reroll.at().isAfter(SimTime.ZERO)) {
-            simulation.runUntil(new SimTime(reroll.at().nanos() - 1));
+            ready.clients.runUntil(new SimTime(reroll.at().nanos() - 1), simulation::runUntil);
         }
         simulation.reseed(reroll.seed());
     }
 
-    private static World prepare(Scenario scenario, Alteration alteration, List<Reroll> rerolls) {
+    private static World prepare(
+            Scenario scenario, Alteration alteration, List<Reroll> rerolls, ClientPhases clients) {
         var parts = new ArrayList<>(scenario.protocol().parts());
         scenario.programs().ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
+        parts.addAll(clients.parts());
         scenario.roles().ifPresent(parts::add);
         var world =
                 new World(
@@ -189,6 +194,14 @@ public final class InProcessRunner implements Runner {
             NameService.of(world).observe(sizes);
         }
         world.coordinator().prevent(alteration.prevented());
+        clients.plan(asRun -> plan(asRun, world, alteration, rerolls));
+        world.start();
+        return world;
+    }
+
+    /// Schedules the faults and the script, at the start of the run or of its chaos phase.
+    private static void plan(
+            Scenario scenario, World world, Alteration alteration, List<Reroll> rerolls) {
         var phases = scenario.phases();
         var faults = new FaultPlan(world, scenario.budget());
         for (int i = 0; i < scenario.faults().size(); i++) {
@@ -204,10 +217,10 @@ public final class InProcessRunner implements Runner {
             if (alteration.unscripted().contains(i)) {
                 script.skip();
             } else {
-                script.plan(planned.action(), planned.at().plus(phases.warmup()));
+                script.plan(
+                        planned.action(),
+                        planned.at().plus(phases.warmup()).minusNanos(Kronos.currentTime()));
             }
         }
-        world.start();
-        return world;
     }
 }

@@ -62,6 +62,8 @@ public final class JsonSchema {
             return map;
         } else if (raw == String.class) {
             return object("type", "string");
+        } else if (raw == JsonText.class) {
+            return object("type", List.of("object", "array", "string", "number", "boolean"));
         } else if (raw == Literal.class) {
             return object("type", List.of("string", "number", "boolean"));
         } else if (raw == Pattern.class) {

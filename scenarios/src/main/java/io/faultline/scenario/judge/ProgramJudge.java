@@ -38,6 +38,8 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                 .filter(stuck -> !hasDeadlock(stuck.entry().actor()))
                 .map(StuckThread::judgement)
                 .ifPresent(judgements::add);
+        scenario.clients()
+                .ifPresent(it -> judgements.addAll(new ClientJudge(it, trace).judge(isComplete)));
         if (isComplete) {
             scenario.programs().ifPresent(programs -> judgements.addAll(unstarted(programs)));
         }

@@ -1,0 +1,191 @@
+package io.faultline.driver;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Waits until the service works, sends load until chaos is over, and reads the final state during
+/// the verify phase.
+public final class ClientDriver {
+
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration RETRY = Duration.ofMillis(500);
+    private static final int CONNECT_MILLIS = 2000;
+
+    /// The final state is read several times, so that places that lag can be compared.
+    private static final int FINAL_ROUNDS = 4;
+
+    private final DriverArguments settings;
+    private final boolean isRestart = RunPhase.CHAOS.hasBegun();
+    private final OperationMix mix;
+
+    private ClientDriver(DriverArguments settings) throws NoSuchAlgorithmException {
+        this.settings = settings;
+        var http = settings.has("http") ? new HttpTransport(settings.below("http")) : null;
+        var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
+        var endpoints = new LinkedHashMap<String, ServiceOperation>();
+        for (var name : settings.words("operations")) {
+            var request = settings.below(name);
+            endpoints.put(
+                    name,
+                    new ServiceOperation(
+                            request.optional("topic").isPresent() ? kafka : http, request));
+        }
+        var ids = new UniqueIds(settings.text("name"), settings.number("keys"), isRestart);
+        if (endpoints.containsKey("transfer")) {
+            mix = new BankMix(ids, settings.words("accounts"), endpoints);
+        } else if (endpoints.containsKey("transaction")) {
+            mix = new TransactionMix(ids, endpoints);
+        } else {
+            mix =
+                    endpoints.containsKey("list")
+                            ? new SetMix(ids, endpoints)
+                            : new KeyValueMix(ids, endpoints);
+        }
+    }
+
+    /// Kafka's classes are on the class path only if the client uses them.
+    private static Transport kafka(DriverArguments settings) {
+        return new KafkaTransport(settings);
+    }
+
+    /// @param arguments see [DriverArguments]
+    public static void main(String... arguments)
+            throws InterruptedException, NoSuchAlgorithmException {
+        var driver = new ClientDriver(DriverArguments.of(arguments));
+        if (!driver.isRestart) {
+            driver.awaitService();
+        }
+        driver.sendLoad();
+        while (!RunPhase.VERIFY.hasBegun()) {
+            Thread.sleep(POLL);
+        }
+        driver.readFinalState();
+    }
+
+    private void awaitService() throws InterruptedException {
+        var session = new ClientSession("setup", 0);
+        for (var reported = ""; true; Thread.sleep(RETRY)) {
+            try {
+                connect(settings.below("http"));
+                connect(settings.below("kafka"));
+                mix.prepare(session);
+                StatusLine.READY.print("");
+                return;
+            } catch (RequestException e) {
+                if (!e.getMessage().equals(reported)) {
+                    reported = e.getMessage();
+                    StatusLine.WAITING.print(e.logText());
+                }
+            }
+        }
+    }
+
+    private static void connect(DriverArguments service) throws RequestException {
+        for (var host : service.words("hosts")) {
+            try (var socket = new Socket()) {
+                socket.connect(new InetSocketAddress(host, service.number("port")), CONNECT_MILLIS);
+            } catch (IOException e) {
+                throw new RequestException(
+                        "cannot connect to %s:%s: %s"
+                                .formatted(host, service.text("port"), e.getMessage()));
+            }
+        }
+    }
+
+    private void sendLoad() throws InterruptedException {
+        int concurrency = settings.number("concurrency");
+        double meanNanos = 1e9 * concurrency / Double.parseDouble(settings.text("rate"));
+        var threads = new ArrayList<Thread>();
+        for (int i = 1; i <= concurrency; i++) {
+            var session = new ClientSession(Integer.toString(i), i);
+            threads.add(start("session-" + i, () -> sendLoad(session, meanNanos)));
+        }
+        for (var thread : threads) {
+            thread.join();
+        }
+    }
+
+    /// Operations are due at random intervals. One that is due while the session still waits for a
+    /// response begins right after it, and there is no backlog.
+    private void sendLoad(ClientSession session, double meanNanos) throws InterruptedException {
+        long began = System.nanoTime();
+        while (awaitUnlessQuiet(
+                began + (long) (meanNanos * ThreadLocalRandom.current().nextExponential()))) {
+            began = System.nanoTime();
+            try {
+                mix.step(session);
+            } catch (RequestException _) {
+                // The history has the outcome.
+            }
+        }
+    }
+
+    private static boolean awaitUnlessQuiet(long due) throws InterruptedException {
+        while (!RunPhase.QUIET.hasBegun()) {
+            long left = due - System.nanoTime();
+            if (left <= 0) {
+                return true;
+            }
+            Thread.sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
+        }
+        return false;
+    }
+
+    private void readFinalState() {
+        List<OperationMix.Action> reads = mix.finalReads();
+        var left = new AtomicInteger(reads.size());
+        for (int i = 0; i < reads.size(); i++) {
+            var read = reads.get(i);
+            var session = new ClientSession("final", i);
+            start("final-read-" + (i + 1), () -> repeat(read, session, left));
+        }
+    }
+
+    private void repeat(OperationMix.Action read, ClientSession session, AtomicInteger left)
+            throws InterruptedException {
+        boolean hasSucceeded = false;
+        while (true) {
+            try {
+                read.run(session);
+                if (!hasSucceeded && left.decrementAndGet() == 0) {
+                    StatusLine.DONE.print("");
+                }
+                hasSucceeded = true;
+                Thread.sleep(settings.duration("verify").dividedBy(FINAL_ROUNDS));
+            } catch (RequestException e) {
+                if (!hasSucceeded) {
+                    StatusLine.UNREAD.print(e.logText());
+                }
+                Thread.sleep(RETRY);
+            }
+        }
+    }
+
+    @FunctionalInterface
+    private interface Loop {
+        void run() throws InterruptedException;
+    }
+
+    private static Thread start(String name, Loop loop) {
+        var thread =
+                new Thread(
+                        () -> {
+                            try {
+                                loop.run();
+                            } catch (InterruptedException _) {
+                                Thread.currentThread().interrupt();
+                            }
+                        },
+                        name);
+        thread.start();
+        return thread;
+    }
+}

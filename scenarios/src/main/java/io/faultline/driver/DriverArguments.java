@@ -1,0 +1,58 @@
+package io.faultline.driver;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The settings of a client, passed as arguments such as `http.port=8080`. The scenario parser has
+/// validated them.
+record DriverArguments(Map<String, String> values) {
+
+    static DriverArguments of(String... arguments) {
+        var values = new LinkedHashMap<String, String>();
+        for (var argument : arguments) {
+            var parts = argument.split("=", 2);
+            values.put(parts[0], parts[1]);
+        }
+        return new DriverArguments(values);
+    }
+
+    DriverArguments below(String section) {
+        var below = new LinkedHashMap<String, String>();
+        values.forEach((key, value) -> {
+            if (key.startsWith(section + ".")) {
+                below.put(key.substring(section.length() + 1), value);
+            }
+        });
+        return new DriverArguments(below);
+    }
+
+    boolean has(String section) {
+        return !below(section).values.isEmpty();
+    }
+
+    Optional<String> optional(String key) {
+        return Optional.ofNullable(values.get(key));
+    }
+
+    String text(String key) {
+        return optional(key).orElseThrow();
+    }
+
+    int number(String key) {
+        return Integer.parseInt(text(key));
+    }
+
+    Duration duration(String key) {
+        return Duration.parse(text(key));
+    }
+
+    List<String> words(String key) {
+        return optional(key)
+                .filter(it -> !it.isEmpty())
+                .map(it -> List.of(it.split(" ")))
+                .orElse(List.of());
+    }
+}

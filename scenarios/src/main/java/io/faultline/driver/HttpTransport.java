@@ -1,0 +1,120 @@
+package io.faultline.driver;
+
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+
+/// HTTP/1.1 with persistent connections.
+final class HttpTransport implements Transport {
+
+    private static final int NOT_FOUND = 404;
+
+    private final DriverArguments settings;
+    private final Duration timeout;
+    private final HttpClient client;
+
+    HttpTransport(DriverArguments settings) throws NoSuchAlgorithmException {
+        this.settings = settings;
+        timeout = settings.duration("timeout");
+        client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        // It expires first, so that a request that was never sent counts as
+                        // refused.
+                        .connectTimeout(timeout.minus(timeout.dividedBy(100)))
+                        // The default context would load all trusted certificates in every run.
+                        .sslContext(SSLContext.getInstance("TLS"))
+                        .sslParameters(new SSLParameters())
+                        .build();
+    }
+
+    @Override
+    public List<String> servers(DriverArguments request) {
+        return settings.words("hosts");
+    }
+
+    @Override
+    public int retries() {
+        return settings.number("retries");
+    }
+
+    @Override
+    public List<String> send(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        var target =
+                server
+                        + ":"
+                        + settings.text("port")
+                        + Placeholders.fill(request.text("path"), values);
+        var what = request.text("method") + " " + target;
+        var response = exchange(build(target, request, values), what);
+        int status = response.statusCode();
+        if (status == NOT_FOUND && request.text("operation").equals("read")) {
+            return List.of();
+        }
+        if (!isListed(status, "ok")) {
+            throw new RequestException(
+                    "%s got status %s %s"
+                            .formatted(what, status, RequestException.quote(response.body())),
+                    isListed(status, "refused"));
+        }
+        return List.of(response.body());
+    }
+
+    private boolean isListed(int status, String list) {
+        var statuses = settings.words(list);
+        var exact = Integer.toString(status);
+        var other = settings.words(list.equals("ok") ? "refused" : "ok");
+        return statuses.contains(exact)
+                || statuses.contains(exact.charAt(0) + "xx") && !other.contains(exact);
+    }
+
+    private static HttpRequest build(
+            String target, DriverArguments request, Map<String, String> values) {
+        var builder = HttpRequest.newBuilder(URI.create("http://" + target));
+        var json = request.optional("json").map(it -> Placeholders.fillJson(it, values));
+        json.ifPresent(_ -> builder.header("Content-Type", "application/json"));
+        request.below("headers")
+                .values()
+                .forEach(
+                        (name, value) -> builder.setHeader(name, Placeholders.fill(value, values)));
+        var body = json.or(() -> request.optional("body").map(it -> Placeholders.fill(it, values)));
+        return builder.method(
+                        request.text("method"),
+                        body.map(BodyPublishers::ofString).orElse(BodyPublishers.noBody()))
+                .build();
+    }
+
+    /// The timeout of a request would not cover the body of its response.
+    private HttpResponse<String> exchange(HttpRequest request, String what)
+            throws RequestException, InterruptedException {
+        var response = client.sendAsync(request, BodyHandlers.ofString());
+        try {
+            return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException _) {
+            response.cancel(true);
+            throw new RequestException(
+                    "%s timed out after %s ms".formatted(what, timeout.toMillis()));
+        } catch (ExecutionException e) {
+            var cause = e.getCause();
+            throw cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
+                    ? new RequestException(what + " could not connect", true)
+                    : new RequestException(what + " failed: " + cause);
+        }
+    }
+}

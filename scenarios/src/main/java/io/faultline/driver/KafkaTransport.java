@@ -1,0 +1,158 @@
+package io.faultline.driver;
+
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/// Produces records with Kafka's own client, and reads whole topics.
+final class KafkaTransport implements Transport {
+
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final DriverArguments settings;
+    private final Duration timeout;
+    private Producer<String, String> producer;
+
+    KafkaTransport(DriverArguments settings) {
+        this.settings = settings;
+        timeout = settings.duration("timeout");
+    }
+
+    @Override
+    public List<String> servers(DriverArguments request) {
+        return List.of("topic:" + request.text("topic"));
+    }
+
+    /// The producer retries by itself.
+    @Override
+    public int retries() {
+        return 0;
+    }
+
+    @Override
+    public List<String> send(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        var topic = request.text("topic");
+        try {
+            if (!request.text("operation").equals("write")) {
+                return consume(topic);
+            }
+            var value =
+                    request.optional("json")
+                            .map(json -> Placeholders.fillJson(json, values))
+                            .orElseGet(() ->
+                                    Placeholders.fill(
+                                            request.optional("body").orElse("$id"), values));
+            var record =
+                    new ProducerRecord<>(
+                            topic,
+                            Placeholders.fill(request.optional("key").orElse("$key"), values),
+                            value);
+            request.below("headers")
+                    .values()
+                    .forEach((name, text) ->
+                            record.headers()
+                                    .add(
+                                            name,
+                                            Placeholders.fill(text, values)
+                                                    .getBytes(StandardCharsets.UTF_8)));
+            producer().send(record).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return List.of();
+        } catch (TimeoutException _) {
+            throw timedOut(topic);
+        } catch (KafkaException | ExecutionException e) {
+            throw new RequestException(
+                    "topic %s failed: %s"
+                            .formatted(topic, e.getCause() == null ? e : e.getCause()));
+        }
+    }
+
+    private RequestException timedOut(String topic) {
+        return new RequestException(
+                "topic %s timed out after %s ms".formatted(topic, timeout.toMillis()));
+    }
+
+    private synchronized Producer<String, String> producer() {
+        if (producer == null) {
+            producer =
+                    new KafkaProducer<>(
+                            properties(Map.of("max.block.ms", Long.toString(timeout.toMillis()))),
+                            new StringSerializer(),
+                            new StringSerializer());
+        }
+        return producer;
+    }
+
+    private Map<String, Object> properties(Map<String, String> defaults) {
+        var properties = new HashMap<String, Object>(defaults);
+        properties.put(
+                "bootstrap.servers",
+                settings.words("hosts").stream()
+                        .map(host -> host + ":" + settings.text("port"))
+                        .collect(Collectors.joining(",")));
+        properties.put("enable.metrics.push", "false");
+        properties.put("metric.reporters", "");
+        properties.putAll(settings.below("properties").values());
+        return properties;
+    }
+
+    private List<String> consume(String topic) throws RequestException {
+        var defaults =
+                Map.of(
+                        "isolation.level", "read_committed",
+                        "allow.auto.create.topics", "false",
+                        "auto.offset.reset", "earliest",
+                        "default.api.timeout.ms", Long.toString(timeout.toMillis()));
+        try (var consumer =
+                new KafkaConsumer<>(
+                        properties(defaults), new StringDeserializer(), new StringDeserializer())) {
+            var partitions =
+                    consumer.partitionsFor(topic).stream()
+                            .map(it -> new TopicPartition(topic, it.partition()))
+                            .toList();
+            if (partitions.isEmpty()) {
+                throw new RequestException("topic %s does not exist".formatted(topic));
+            }
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            return readToEnd(consumer, partitions);
+        }
+    }
+
+    private List<String> readToEnd(
+            Consumer<String, String> consumer, List<TopicPartition> partitions)
+            throws RequestException {
+        var ends = consumer.endOffsets(partitions);
+        var values = new ArrayList<String>();
+        long progress = System.nanoTime();
+        while (partitions.stream().anyMatch(it -> consumer.position(it) < ends.get(it))) {
+            for (var record : consumer.poll(POLL)) {
+                progress = System.nanoTime();
+                if (record.value() != null) {
+                    values.add(record.value());
+                }
+            }
+            if (System.nanoTime() - progress > timeout.toNanos()) {
+                throw timedOut(partitions.getFirst().topic());
+            }
+        }
+        return values;
+    }
+}

@@ -1,0 +1,64 @@
+package io.faultline.driver;
+
+import static io.faultline.driver.Placeholders.ID;
+import static io.faultline.driver.Placeholders.KEY;
+
+import io.faultline.driver.ClientSession.Decoder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// Reads a few keys, and equally often overwrites them or appends to them.
+final class KeyValueMix implements OperationMix {
+
+    private final UniqueIds ids;
+    private final ServiceOperation update;
+    private final ServiceOperation read;
+    private Map<String, String> first = Map.of();
+
+    KeyValueMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
+        this.ids = ids;
+        update = endpoints.getOrDefault("append", endpoints.get("write"));
+        read = endpoints.get("read");
+    }
+
+    @Override
+    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+        if (first.isEmpty()) {
+            first = update(session);
+        }
+        read.requireVisible(first.get(ID), first);
+    }
+
+    private Map<String, String> update(ClientSession session)
+            throws RequestException, InterruptedException {
+        var values = ids.next(ids.anyKey());
+        session.call(
+                update.name() + " " + values.get(KEY) + " " + values.get(ID),
+                update,
+                values,
+                Decoder.NO_RESULT);
+        return values;
+    }
+
+    private void read(ClientSession session, String key)
+            throws RequestException, InterruptedException {
+        session.call(
+                "read " + key, read, Map.of(KEY, key), response -> ids.own(read.values(response)));
+    }
+
+    @Override
+    public void step(ClientSession session) throws RequestException, InterruptedException {
+        if (ThreadLocalRandom.current().nextBoolean()) {
+            update(session);
+        } else {
+            read(session, ids.anyKey());
+        }
+    }
+
+    @Override
+    public List<Action> finalReads() {
+        return ids.keys().stream().<Action>map(key -> session -> read(session, key)).toList();
+    }
+}

@@ -1,0 +1,65 @@
+package io.faultline.driver;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The names in a request, written `$id` or `$(id)`, that a client replaces in each operation.
+public final class Placeholders {
+
+    public static final String ID = "id";
+    public static final String KEY = "key";
+    public static final String FROM = "from";
+    public static final String TO = "to";
+    public static final String AMOUNT = "amount";
+    public static final String OPERATIONS = "operations";
+
+    private static final String NAMES = String.join("|", ID, KEY, FROM, TO, AMOUNT, OPERATIONS);
+    private static final String REFERENCE = "\\$(?:\\((%1$s)\\)|(%1$s)\\b)".formatted(NAMES);
+    private static final Pattern ANYWHERE = Pattern.compile(REFERENCE);
+    private static final Pattern WHOLE_STRING =
+            Pattern.compile("(?<!\\\\)\"" + REFERENCE + "\"(?!\\s*:)");
+    private static final Pattern UNESCAPED = Pattern.compile("\\$\\$|" + REFERENCE);
+    private static final Pattern NOT_A_STRING = Pattern.compile("0|[1-9]\\d*|\\[.*");
+
+    private Placeholders() {}
+
+    /// The names that a text refers to.
+    public static List<String> in(String text) {
+        return ANYWHERE.matcher(text).results().map(Placeholders::name).toList();
+    }
+
+    /// Doubles the dollar sign of each, so that it is not taken for a parameter of the scenario.
+    public static String escape(String text) {
+        return UNESCAPED
+                .matcher(text)
+                .replaceAll(it ->
+                        Matcher.quoteReplacement(
+                                it.group().equals("$$") ? "$$" : "$" + it.group()));
+    }
+
+    static String fill(String text, Map<String, String> values) {
+        return ANYWHERE.matcher(text)
+                .replaceAll(it -> Matcher.quoteReplacement(values.get(name(it))));
+    }
+
+    /// A string that consists of a placeholder becomes a number or an array if its value is one. No
+    /// value needs escaping.
+    static String fillJson(String json, Map<String, String> values) {
+        var typed =
+                WHOLE_STRING
+                        .matcher(json)
+                        .replaceAll(it -> {
+                            var value = values.get(name(it));
+                            return Matcher.quoteReplacement(
+                                    NOT_A_STRING.matcher(value).matches() ? value : it.group());
+                        });
+        return fill(typed, values);
+    }
+
+    private static String name(MatchResult reference) {
+        return reference.group(1) == null ? reference.group(2) : reference.group(1);
+    }
+}

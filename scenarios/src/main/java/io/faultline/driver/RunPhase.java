@@ -1,0 +1,40 @@
+package io.faultline.driver;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The phase of the run, as the simulator announces it in a file of the client. Unlike a clock, the
+/// file is not affected by faults, and a restarted client finds it again.
+public enum RunPhase {
+    WARMUP,
+    CHAOS,
+    QUIET,
+    VERIFY;
+
+    private static final String FILE = "phase";
+
+    /// Called by the simulator, between events.
+    ///
+    /// @param directory the real location of the client's root directory
+    public void announce(Path directory) {
+        try {
+            Files.writeString(directory.resolve(FILE), name());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static RunPhase current() {
+        try {
+            return valueOf(Files.readString(Path.of(FILE)));
+        } catch (IOException _) {
+            return CHAOS; // A fault has hit the client's disk.
+        }
+    }
+
+    boolean hasBegun() {
+        return current().compareTo(this) >= 0;
+    }
+}

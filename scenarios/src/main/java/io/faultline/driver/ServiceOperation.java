@@ -1,0 +1,100 @@
+package io.faultline.driver;
+
+import com.jayway.jsonpath.JsonPath;
+import com.jayway.jsonpath.JsonPathException;
+import com.jayway.jsonpath.PathNotFoundException;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One operation of a service: its request, and where the result is in its response.
+record ServiceOperation(Transport transport, DriverArguments request) {
+
+    List<String> servers() {
+        return transport.servers(request);
+    }
+
+    String name() {
+        return request.text("operation");
+    }
+
+    /// Whether the request may be sent again although it may have had an effect.
+    boolean isRepeatable() {
+        return Boolean.parseBoolean(request.text("repeatable"));
+    }
+
+    boolean hasSelector() {
+        return request.optional("select").isPresent();
+    }
+
+    List<String> send(String server, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        return transport.send(server, request, values);
+    }
+
+    /// The part of a document that the JSONPath selects. Without one it is the whole document,
+    /// which may also be plain text.
+    Optional<Object> select(String document) throws RequestException {
+        var text = document.strip();
+        if (text.isEmpty() || text.equals("null")) {
+            return Optional.empty();
+        }
+        if (!hasSelector() && "[{\"".indexOf(text.charAt(0)) < 0) {
+            return Optional.of(List.of(text.split("[\\s,]+")));
+        }
+        try {
+            return Optional.ofNullable(
+                    JsonPath.parse(text).read(request.optional("select").orElse("$")));
+        } catch (PathNotFoundException _) {
+            return Optional.empty();
+        } catch (JsonPathException _) {
+            throw new RequestException(
+                    "'%s' must return JSON; got %s"
+                            .formatted(name(), RequestException.quote(document)));
+        }
+    }
+
+    /// All values that are selected in some documents, in order.
+    List<String> values(List<String> documents) throws RequestException {
+        var values = new ArrayList<String>();
+        for (var document : documents) {
+            select(document).stream().flatMap(ServiceOperation::flatten).forEach(values::add);
+        }
+        return values;
+    }
+
+    static Stream<String> flatten(Object value) {
+        return value instanceof List<?> list
+                ? list.stream().flatMap(ServiceOperation::flatten)
+                : Stream.ofNullable(value).map(Object::toString);
+    }
+
+    /// Waits for every server, and requires that at least one return an acknowledged id. This tells
+    /// a wrong path or selector from lost data.
+    void requireVisible(String id, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        boolean isVisible = false;
+        List<String> response = List.of();
+        for (var server : servers()) {
+            response = send(server, values);
+            isVisible |= values(response).contains(id);
+        }
+        if (!isVisible) {
+            throw invisible(id, response);
+        }
+    }
+
+    RequestException invisible(String id, List<String> response) {
+        return new RequestException(
+                "the write of %s was acknowledged, but '%s' does not return it; check its request and 'ids'; got %s"
+                        .formatted(
+                                id,
+                                name(),
+                                response.isEmpty()
+                                        ? "nothing"
+                                        : RequestException.quote(response.getLast())));
+    }
+}

@@ -1,0 +1,111 @@
+package io.faultline.driver;
+
+import static io.faultline.driver.Placeholders.ID;
+
+import io.faultline.driver.ClientSession.Decoder;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Writes unique ids, optionally reads each back, and finally lists them on every server.
+final class SetMix implements OperationMix {
+
+    private final UniqueIds ids;
+    private final ServiceOperation write;
+    private final ServiceOperation list;
+    private final Optional<ServiceOperation> read;
+    private final Optional<ServiceOperation> copy;
+    private Map<String, String> first = Map.of();
+
+    SetMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
+        this.ids = ids;
+        write = endpoints.get("write");
+        list = endpoints.get("list");
+        read = Optional.ofNullable(endpoints.get("read"));
+        copy = Optional.ofNullable(endpoints.get("copy"));
+    }
+
+    @Override
+    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+        if (first.isEmpty()) {
+            first = add(session);
+        }
+        list.requireVisible(first.get(ID), first);
+        if (copy.isPresent()) {
+            copy.get().requireVisible(first.get(ID), first);
+        }
+        if (read.isPresent()) {
+            prepare(read.get());
+        }
+    }
+
+    private void prepare(ServiceOperation lookup) throws RequestException, InterruptedException {
+        var unused = ids.next(ids.anyKey());
+        boolean isVisible = false;
+        List<String> response = List.of();
+        for (var server : lookup.servers()) {
+            if (isFound(unused, lookup.send(server, unused))) {
+                throw new RequestException(
+                        "'read' finds %s, which was never written; it must return status 404, or have 'ids'"
+                                .formatted(unused.get(ID)));
+            }
+            response = lookup.send(server, first);
+            isVisible |= isFound(first, response);
+        }
+        if (!isVisible) {
+            throw lookup.invisible(first.get(ID), response);
+        }
+    }
+
+    private boolean isFound(Map<String, String> values, List<String> response)
+            throws RequestException {
+        var lookup = read.orElseThrow();
+        return lookup.hasSelector()
+                ? lookup.values(response).contains(values.get(ID))
+                : !response.isEmpty();
+    }
+
+    private Map<String, String> add(ClientSession session)
+            throws RequestException, InterruptedException {
+        var values = ids.next(ids.anyKey());
+        session.call(
+                "add " + ids.client() + " " + values.get(ID), write, values, Decoder.NO_RESULT);
+        return values;
+    }
+
+    @Override
+    public void step(ClientSession session) throws RequestException, InterruptedException {
+        var values = add(session);
+        if (read.isPresent()) {
+            session.call(
+                    "contains " + ids.client() + " " + values.get(ID),
+                    read.get(),
+                    values,
+                    response -> Boolean.toString(isFound(values, response)));
+        }
+    }
+
+    @Override
+    public List<Action> finalReads() {
+        var reads = new ArrayList<>(listings("list", list));
+        copy.ifPresent(endpoint -> reads.addAll(listings("scan", endpoint)));
+        return reads;
+    }
+
+    private List<Action> listings(String verb, ServiceOperation endpoint) {
+        // A copy on the same server is another place.
+        var suffix = verb.equals("scan") ? endpoint.request().optional("path").orElse("") : "";
+        return endpoint.servers().stream()
+                .<Action>map(server ->
+                        session ->
+                                session.call(
+                                        verb + " " + ids.client() + " " + server + suffix,
+                                        endpoint,
+                                        List.of(server),
+                                        Map.of(),
+                                        response -> ids.own(endpoint.values(response))))
+                .toList();
+    }
+}

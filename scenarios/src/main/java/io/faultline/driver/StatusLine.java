@@ -1,0 +1,28 @@
+package io.faultline.driver;
+
+import java.util.Optional;
+
+/// The lines by which a client reports its progress to the simulator.
+public enum StatusLine {
+    WAITING("not ready: "),
+    READY("ready"),
+    UNREAD("final read failed: "),
+    DONE("final reads complete");
+
+    private final String prefix;
+
+    StatusLine(String prefix) {
+        this.prefix = prefix;
+    }
+
+    void print(String detail) {
+        System.out.println(prefix + detail);
+    }
+
+    /// The rest of a printed line, if it is of this kind.
+    public Optional<String> in(String line) {
+        return line.startsWith(prefix)
+                ? Optional.of(line.substring(prefix.length()))
+                : Optional.empty();
+    }
+}

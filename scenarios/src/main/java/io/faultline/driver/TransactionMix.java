@@ -1,0 +1,144 @@
+package io.faultline.driver;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/// Elle's list-append transactions, in the JSON of Maelstrom: `[["append", "k", 1], ["r", "k",
+/// null]]`. The response repeats the operations with the lists that were read.
+final class TransactionMix implements OperationMix {
+
+    private static final int LONGEST_TRANSACTION = 4;
+    private static final int READS_PER_FINAL_TRANSACTION = 8;
+
+    /// After this many appends a list is replaced by a new one, so that reads stay short.
+    private static final int LONGEST_LIST = 16;
+
+    /// @param item 0 for a read
+    private record Step(String key, long item) {
+        boolean isRead() {
+            return item == 0;
+        }
+
+        String json() {
+            return isRead()
+                    ? "[\"r\",\"" + key + "\",null]"
+                    : "[\"append\",\"" + key + "\"," + item + "]";
+        }
+
+        @Override
+        public String toString() {
+            return isRead() ? "read " + key : "append " + key + " " + item;
+        }
+    }
+
+    private final UniqueIds ids;
+    private final ServiceOperation transaction;
+    private final List<String> used = new ArrayList<>();
+    private final String[] active;
+    private final int[] appends;
+    private Step first;
+
+    TransactionMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
+        this.ids = ids;
+        transaction = endpoints.get("transaction");
+        active = new String[ids.keys().size()];
+        appends = new int[active.length];
+    }
+
+    private synchronized Step next(boolean isRead) {
+        int slot = ThreadLocalRandom.current().nextInt(active.length);
+        if (active[slot] == null || appends[slot] == LONGEST_LIST) {
+            active[slot] = ids.client() + "-k" + ids.nextNumber();
+            appends[slot] = 0;
+            used.add(active[slot]);
+        }
+        appends[slot] += isRead ? 0 : 1;
+        return new Step(active[slot], isRead ? 0 : ids.nextNumber());
+    }
+
+    @Override
+    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+        if (first == null) {
+            var append = next(false);
+            run(session, List.of(append));
+            first = append;
+        }
+        var read = List.of(new Step(first.key, 0));
+        boolean isVisible = false;
+        for (var server : transaction.servers()) {
+            isVisible |= !lists(read, transaction.send(server, values(read))).equals("[]");
+        }
+        if (!isVisible) {
+            throw new RequestException(
+                    "'%s' was acknowledged, but a later transaction reads an empty list"
+                            .formatted(first));
+        }
+    }
+
+    @Override
+    public void step(ClientSession session) throws RequestException, InterruptedException {
+        var random = ThreadLocalRandom.current();
+        run(
+                session,
+                Stream.generate(() -> next(random.nextBoolean()))
+                        .limit(1 + random.nextInt(LONGEST_TRANSACTION))
+                        .toList());
+    }
+
+    private void run(ClientSession session, List<Step> steps)
+            throws RequestException, InterruptedException {
+        session.call(
+                "transaction "
+                        + ids.client()
+                        + " "
+                        + steps.stream().map(Step::toString).collect(Collectors.joining(", ")),
+                transaction,
+                values(steps),
+                response -> lists(steps, response));
+    }
+
+    private Map<String, String> values(List<Step> steps) {
+        return Map.of(
+                Placeholders.ID,
+                ids.client() + "-" + ids.nextNumber(),
+                Placeholders.OPERATIONS,
+                steps.stream().map(Step::json).collect(Collectors.joining(",", "[", "]")));
+    }
+
+    private String lists(List<Step> steps, List<String> response) throws RequestException {
+        var completed = transaction.select(response.getFirst()).orElse(List.of());
+        var lists = new ArrayList<String>();
+        for (int i = 0; i < steps.size(); i++) {
+            if (!(completed instanceof List<?> all
+                    && all.size() == steps.size()
+                    && all.get(i) instanceof List<?> step
+                    && step.size() == 3)) {
+                throw new RequestException(
+                        "'transaction' must return its operations, as in [[\"r\",\"k\",[1,2]]];"
+                                + " check 'values'; got "
+                                + RequestException.quote(response.getFirst()));
+            }
+            if (steps.get(i).isRead()) {
+                lists.add(
+                        ServiceOperation.flatten(step.get(2))
+                                .map(it -> it.replaceAll("[\\s\\[\\],]", "_"))
+                                .collect(Collectors.joining(" ", "[", "]")));
+            }
+        }
+        return String.join(" ", lists);
+    }
+
+    @Override
+    public synchronized List<Action> finalReads() {
+        return used.stream()
+                .map(key -> new Step(key, 0))
+                .gather(Gatherers.windowFixed(READS_PER_FINAL_TRANSACTION))
+                .<Action>map(reads -> session -> run(session, reads))
+                .toList();
+    }
+}

@@ -1,0 +1,21 @@
+package io.faultline.driver;
+
+import java.util.List;
+import java.util.Map;
+
+/// A protocol over which requests are sent.
+interface Transport {
+
+    /// Where a request can be sent, in the order of failover.
+    List<String> servers(DriverArguments request);
+
+    /// How often a failed request may be sent again.
+    int retries();
+
+    /// Sends a request once.
+    ///
+    /// @param values of the placeholders
+    /// @return the body of the response, or all records of a topic; empty if nothing was found
+    List<String> send(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException, InterruptedException;
+}

@@ -1,0 +1,60 @@
+package io.faultline.driver;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// The keys of a client, such as `orders-k2`, and its ids, such as `orders-k2-17`.
+final class UniqueIds {
+
+    private static final long RESTART_RANGE = 1_000_000_000;
+
+    private final String client;
+    private final List<String> keys;
+    private final AtomicLong count;
+
+    /// @param isRestart whether an earlier process may have used the first numbers
+    UniqueIds(String client, int keys, boolean isRestart) {
+        this.client = client;
+        this.keys = IntStream.rangeClosed(1, keys).mapToObj(i -> client + "-k" + i).toList();
+        count =
+                new AtomicLong(
+                        isRestart
+                                ? ThreadLocalRandom.current()
+                                        .nextLong(RESTART_RANGE, 2 * RESTART_RANGE)
+                                : 0);
+    }
+
+    String client() {
+        return client;
+    }
+
+    List<String> keys() {
+        return keys;
+    }
+
+    String anyKey() {
+        return keys.get(ThreadLocalRandom.current().nextInt(keys.size()));
+    }
+
+    long nextNumber() {
+        return count.incrementAndGet();
+    }
+
+    /// The placeholders of a new write.
+    Map<String, String> next(String key) {
+        return Map.of(Placeholders.KEY, key, Placeholders.ID, key + "-" + nextNumber());
+    }
+
+    /// Leaves out the data that the service had before, and that of other clients.
+    String own(List<String> values) {
+        return values.stream()
+                .filter(it ->
+                        it.startsWith(client + "-k")
+                                && it.chars().noneMatch(Character::isWhitespace))
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,99 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.DeclaredClient;
+import io.faultline.scenario.client.DriverClassPath;
+import io.faultline.scenario.client.RequestTemplate;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Problems;
+
+import java.time.Duration;
+
+/// Checks that the clients of a scenario fit its programs and phases, and can start.
+final class ClientChecks extends Checks {
+
+    private static final Duration SHORTEST_VERIFY = Duration.ofSeconds(1);
+
+    ClientChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        bindings.at("clients", Clients.class)
+                .ifPresent(clients -> {
+                    checkSelectors();
+                    checkLibraries();
+                    bindings.at("phases.verify", Duration.class)
+                            .filter(verify -> verify.value().compareTo(SHORTEST_VERIFY) < 0)
+                            .ifPresent(verify ->
+                                    problems.add(
+                                            verify.place(),
+                                            "verify must be at least 1s, because the clients read"
+                                                    + " the final state in it"));
+                    var programs = bindings.at("programs", Programs.class);
+                    if (programs.isPresent()) {
+                        checkHosts(clients.value(), programs.get().value());
+                    } else if (problems.isEmpty()) {
+                        problems.add(
+                                clients.place(),
+                                "'clients' requires programs; the clients of a model are under"
+                                        + " 'workload'");
+                    }
+                });
+    }
+
+    private void checkHosts(Clients clients, Programs programs) {
+        for (var name : clients.names()) {
+            if (!programs.hosts(name).isEmpty()) {
+                problems.add(
+                        bindings.at("clients." + name + "#key", String.class).orElseThrow().place(),
+                        "'%s' is already the name of a program or its host; rename the client"
+                                .formatted(name));
+                return;
+            }
+        }
+        for (var host : bindings.all(NodeId.class)) {
+            var name = host.value().name();
+            if (!host.path().startsWith("clients.")) {
+                continue;
+            }
+            if (clients.names().contains(name) || name.equals(COORDINATOR)) {
+                problems.add(
+                        host.place(), "hosts must name programs; '%s' is none".formatted(name));
+            } else if (programs.programOn(name).flatMap(programs::starts).isPresent()) {
+                problems.add(
+                        host.place(),
+                        "the warm-up lasts until %s responds, so it must not have 'starts'; remove that"
+                                .formatted(name));
+            }
+        }
+    }
+
+    private void checkSelectors() {
+        for (var request : bindings.all(RequestTemplate.class)) {
+            var key = request.value().ids().isPresent() ? "ids" : "values";
+            bindings.at(request.path() + "." + key, String.class)
+                    .ifPresent(path ->
+                            DriverClassPath.mistakeIn(path.value())
+                                    .ifPresent(mistake ->
+                                            problems.add(
+                                                    path.place(),
+                                                    "%s must be a JSONPath, such as \"$[*].key\"; got '%s': %s"
+                                                            .formatted(
+                                                                    key, path.value(), mistake))));
+        }
+    }
+
+    private void checkLibraries() {
+        for (var client : bindings.all(DeclaredClient.class)) {
+            try {
+                DriverClassPath.of(client.value());
+            } catch (IllegalArgumentException e) {
+                problems.add(client.place(), e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.faultline.scenario.client;
+
+import io.faultline.driver.Placeholders;
+import io.faultline.scenario.format.JsonText;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Entry;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Completes a scenario file that has `clients`. The result, written and read again, is the same.
+public final class ClientDefaults {
+
+    private static final String CLIENTS = "clients";
+
+    /// The faults that a service with one database must survive without losing data.
+    private static final List<String> FAULTS =
+            List.of(
+                    "crash",
+                    "kill",
+                    "graceful-stop",
+                    "pause",
+                    "slow-node",
+                    "slow-disk",
+                    "clock-skew",
+                    "isolation",
+                    "network-split",
+                    "clogged-link",
+                    "message-loss",
+                    "message-delay");
+
+    private ClientDefaults() {}
+
+    /// Hides the placeholders of requests from the substitution of parameters.
+    public static Mapping escapePlaceholders(Mapping scenario) {
+        return scenario.get(CLIENTS)
+                .map(it -> scenario.with(CLIENTS, escaped(it)))
+                .orElse(scenario);
+    }
+
+    private static Yaml escaped(Yaml node) {
+        return switch (node) {
+            case Scalar(var place, var text, var type) ->
+                    new Scalar(place, Placeholders.escape(text), type);
+            case Sequence(var place, var items) ->
+                    new Sequence(place, items.stream().map(ClientDefaults::escaped).toList());
+            case Mapping mapping -> withValues(mapping, ClientDefaults::escaped);
+        };
+    }
+
+    /// Adds the hosts of the clients and the defaults for phases, latency and swarm, and turns
+    /// `json` into text.
+    public static Mapping fill(Mapping scenario) {
+        if (!(scenario.get(CLIENTS).orElse(null) instanceof Mapping clients)) {
+            return scenario;
+        }
+        var filled =
+                scenario.with(
+                        CLIENTS,
+                        withValues(clients, client -> withValues(client, ClientDefaults::request)));
+        filled =
+                inSection(
+                        filled,
+                        "phases",
+                        phases ->
+                                completed(
+                                        completed(
+                                                completed(phases, "chaos", "30s"), "quiet", "15s"),
+                                        "verify",
+                                        "15s"));
+        if (!(filled.get("topology").orElse(null) instanceof Mapping topology
+                && topology.get("names").orElse(null) instanceof Sequence(var place, var names))) {
+            return filled;
+        }
+        var servers =
+                names.stream()
+                        .filter(it ->
+                                !(it instanceof Scalar name
+                                        && clients.get(name.text()).isPresent()))
+                        .toList();
+        var all = topology.with("names", new Sequence(place, withHosts(names, clients)));
+        filled =
+                filled.with(
+                        "topology",
+                        inSection(all, "network", network -> completed(network, "latency", "1ms")));
+        return filled.get("swarm").orElse(null) instanceof Mapping swarm
+                ? filled.with(
+                        "swarm",
+                        completed(
+                                completed(swarm, "nodes", servers),
+                                "kinds",
+                                FAULTS.stream()
+                                        .<Yaml>map(kind ->
+                                                new Scalar(swarm.place(), kind, Yaml.Type.TEXT))
+                                        .toList()))
+                : filled;
+    }
+
+    private static Yaml request(Yaml node) {
+        return node instanceof Mapping request && request.get("json").isPresent()
+                ? request.with("json", JsonText.of(request.get("json").get()))
+                : node;
+    }
+
+    private static List<Yaml> withHosts(List<Yaml> given, Mapping clients) {
+        var names = new ArrayList<>(given);
+        for (var client : clients.entries()) {
+            if (client.value() instanceof Mapping
+                    && given.stream()
+                            .noneMatch(it ->
+                                    it instanceof Scalar name
+                                            && name.text().equals(client.name()))) {
+                names.add(client.key());
+            }
+        }
+        return names;
+    }
+
+    private static Yaml withValues(Yaml node, UnaryOperator<Yaml> change) {
+        return node instanceof Mapping(var place, var entries)
+                ? new Mapping(
+                        place,
+                        entries.stream()
+                                .map(it -> new Entry(it.key(), change.apply(it.value())))
+                                .toList())
+                : node;
+    }
+
+    private static Mapping inSection(Mapping parent, String key, UnaryOperator<Mapping> change) {
+        var completed = parent.completed(key, new Mapping(parent.place(), List.of()));
+        return completed.get(key).orElseThrow() instanceof Mapping section
+                ? completed.with(key, change.apply(section))
+                : parent;
+    }
+
+    /// An empty list means the default too.
+    private static Mapping completed(Mapping section, String key, List<Yaml> items) {
+        boolean isEmpty =
+                section.get(key).orElse(null) instanceof Sequence(_, var given) && given.isEmpty();
+        return (isEmpty ? section.with(key, null) : section)
+                .completed(key, new Sequence(section.place(), items));
+    }
+
+    private static Mapping completed(Mapping section, String key, String value) {
+        return section.completed(key, new Scalar(section.place(), value, Yaml.Type.TEXT));
+    }
+}

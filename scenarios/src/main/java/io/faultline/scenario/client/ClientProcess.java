@@ -1,0 +1,95 @@
+package io.faultline.scenario.client;
+
+import io.faultline.driver.ClientDriver;
+import io.faultline.model.Part;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.ProcessSpec;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Turns a client into a process that runs [ClientDriver].
+public final class ClientProcess {
+
+    private final List<String> arguments = new ArrayList<>();
+
+    private ClientProcess() {}
+
+    /// @param directory its root directory
+    /// @param verify the duration of the phase in which it reads the final state
+    public static Part of(String name, DeclaredClient client, Path directory, Duration verify) {
+        var process = new ClientProcess();
+        process.add("name", name);
+        process.add("verify", verify);
+        process.add(client);
+        return new ProcessSpec(
+                        new NodeId(name),
+                        DriverClassPath.of(client),
+                        ClientDriver.class.getName(),
+                        process.arguments,
+                        DriverClassPath.PROPERTIES,
+                        Map.of(),
+                        Optional.of(directory),
+                        Duration.ZERO,
+                        Optional.empty())
+                .named(name);
+    }
+
+    private void add(DeclaredClient client) {
+        add("rate", client.rate().perSecond());
+        add("concurrency", client.concurrency());
+        add("keys", client.keys());
+        add("accounts", client.accounts());
+        client.http()
+                .ifPresent(http -> {
+                    add("http.hosts", http.hosts());
+                    add("http.port", http.port());
+                    add("http.timeout", http.timeout());
+                    add("http.retries", http.retries());
+                    add("http.ok", http.ok());
+                    add("http.refused", http.refused());
+                });
+        client.kafka()
+                .ifPresent(kafka -> {
+                    add("kafka.hosts", kafka.hosts());
+                    add("kafka.port", kafka.port());
+                    add("kafka.timeout", kafka.timeout());
+                    kafka.properties()
+                            .forEach((key, value) -> add("kafka.properties." + key, value));
+                });
+        add("operations", List.copyOf(client.operations().keySet()));
+        client.operations().forEach(this::addRequest);
+    }
+
+    private void addRequest(String name, RequestTemplate request) {
+        add(name + ".operation", name);
+        add(name + ".repeatable", ClientWorkload.isRepeatable(name, request));
+        request.target()
+                .ifPresent(target -> {
+                    add(name + ".method", target.getKey());
+                    add(name + ".path", target.getValue());
+                });
+        request.topic().ifPresent(topic -> add(name + ".topic", topic));
+        request.key().ifPresent(key -> add(name + ".key", key));
+        request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
+        request.json().ifPresent(json -> add(name + ".json", json.text()));
+        request.body().ifPresent(body -> add(name + ".body", body));
+        request.selector().ifPresent(path -> add(name + ".select", path));
+    }
+
+    private void add(String key, Object value) {
+        arguments.add(
+                key
+                        + "="
+                        + (value instanceof List<?> list
+                                ? list.stream()
+                                        .map(Object::toString)
+                                        .collect(Collectors.joining(" "))
+                                : value));
+    }
+}

@@ -1,0 +1,145 @@
+package io.faultline.scenario.client;
+
+import static io.faultline.driver.Placeholders.AMOUNT;
+import static io.faultline.driver.Placeholders.FROM;
+import static io.faultline.driver.Placeholders.ID;
+import static io.faultline.driver.Placeholders.KEY;
+import static io.faultline.driver.Placeholders.OPERATIONS;
+import static io.faultline.driver.Placeholders.TO;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The combinations of operations that a client can have, and the rules for their requests.
+enum ClientWorkload {
+    SET(Set.of("write", "list"), Set.of("read", "copy")),
+    REGISTERS(Set.of("write", "read"), Set.of()),
+    LISTS(Set.of("append", "read"), Set.of()),
+    BANK(Set.of("transfer", "balances"), Set.of()),
+    TRANSACTIONS(Set.of("transaction"), Set.of());
+
+    private static final Set<String> READ_ONLY = Set.of("read", "list", "copy", "balances");
+    private static final Set<String> WITH_IDS = Set.of("read", "list", "copy");
+    private static final Set<String> WITH_VALUES = Set.of("balances", "transaction");
+
+    private final Set<String> required;
+    private final Set<String> optional;
+
+    ClientWorkload(Set<String> required, Set<String> optional) {
+        this.required = required;
+        this.optional = optional;
+    }
+
+    static ClientWorkload of(Set<String> operations) {
+        return Arrays.stream(values())
+                .filter(it -> operations.containsAll(it.required))
+                .filter(it ->
+                        operations.stream()
+                                .allMatch(name ->
+                                        it.required.contains(name) || it.optional.contains(name)))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "a client must have write and list (and optionally read and copy),"
+                                    + " write and read, append and read, transfer and balances, or"
+                                    + " transaction; got "
+                                        + (operations.isEmpty()
+                                                ? "none"
+                                                : String.join(", ", operations))));
+    }
+
+    /// Whether a request may be sent again although it may have had an effect.
+    static boolean isRepeatable(String operation, RequestTemplate request) {
+        return READ_ONLY.contains(operation) || request.placeholders().contains(ID);
+    }
+
+    void check(Map<String, RequestTemplate> operations, int keys) {
+        operations.forEach((name, request) -> {
+            checkSettings(name, request);
+            checkPlaceholders(name, request, keys);
+        });
+    }
+
+    private void checkSettings(String name, RequestTemplate request) {
+        boolean isKafka = request.topic().isPresent();
+        if (isKafka && (this != SET || name.equals("read"))) {
+            throw new IllegalArgumentException(
+                    "%s must be an HTTP request; topics are for a client that writes ids and lists them"
+                            .formatted(name));
+        }
+        if (isKafka && READ_ONLY.contains(name) && request.hasContent()) {
+            throw new IllegalArgumentException(
+                    "%s reads a topic, so it must have only topic and ids".formatted(name));
+        }
+        if (request.get().isPresent() && !READ_ONLY.contains(name)) {
+            throw new IllegalArgumentException(
+                    "%s must use post, put or patch, because a GET may be repeated at any time"
+                            .formatted(name));
+        }
+        if (request.ids().isPresent() && !WITH_IDS.contains(name)) {
+            throw misplaced("ids", name, WITH_VALUES.contains(name) ? "use 'values'" : "remove it");
+        }
+        if (request.values().isPresent() && !WITH_VALUES.contains(name)) {
+            throw misplaced("values", name, WITH_IDS.contains(name) ? "use 'ids'" : "remove it");
+        }
+    }
+
+    private static IllegalArgumentException misplaced(String key, String operation, String remedy) {
+        return new IllegalArgumentException(
+                "'%s' does not apply to %s; %s".formatted(key, operation, remedy));
+    }
+
+    private void checkPlaceholders(String name, RequestTemplate request, int keys) {
+        var used = request.placeholders();
+        var known = known(name);
+        for (var placeholder : used) {
+            if (!known.contains(placeholder)) {
+                throw new IllegalArgumentException(
+                        "%s has no $%s; it has %s"
+                                .formatted(
+                                        name,
+                                        placeholder,
+                                        known.isEmpty()
+                                                ? "no placeholders"
+                                                : known.stream()
+                                                        .map("$"::concat)
+                                                        .collect(Collectors.joining(", "))));
+            }
+        }
+        boolean sendsIdAlone =
+                request.topic().isPresent() && request.json().isEmpty() && request.body().isEmpty();
+        for (var placeholder : known) {
+            if (!used.contains(placeholder) && !sendsIdAlone && isNeeded(placeholder, keys)) {
+                throw new IllegalArgumentException(
+                        "%s must contain $%s in its path, headers or body%s"
+                                .formatted(
+                                        name,
+                                        placeholder,
+                                        placeholder.equals(KEY)
+                                                ? ", unless there is only one key"
+                                                : ""));
+            }
+        }
+    }
+
+    private List<String> known(String operation) {
+        return switch (operation) {
+            case "write", "append" -> List.of(ID, KEY);
+            case "read" -> this == SET ? List.of(ID, KEY) : List.of(KEY);
+            case "transfer" -> List.of(FROM, TO, AMOUNT, ID);
+            case "transaction" -> List.of(OPERATIONS, ID);
+            default -> List.of();
+        };
+    }
+
+    private boolean isNeeded(String placeholder, int keys) {
+        return switch (placeholder) {
+            case ID -> this != BANK && this != TRANSACTIONS;
+            case KEY -> this != SET && keys > 1;
+            default -> true;
+        };
+    }
+}

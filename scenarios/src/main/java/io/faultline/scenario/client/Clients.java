@@ -1,0 +1,87 @@
+package io.faultline.scenario.client;
+
+import io.faultline.driver.StatusLine;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Others;
+import io.faultline.model.Require;
+import io.faultline.model.Setting;
+import io.faultline.model.observation.ProgramObserved.Printed;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Clients that are declared instead of programmed. The warm-up lasts until all are ready.
+public record Clients(
+        @Setting(
+                        value =
+                                "how much longer than phases.warmup the clients may take to become"
+                                        + " ready",
+                        byDefault = "60s")
+                Duration readyWithin,
+        @Others @Setting("a client; the key is its hostname") Map<String, DeclaredClient> clients) {
+
+    /// The warm-up is extended in these steps.
+    public static final Duration STEP = Duration.ofSeconds(1);
+
+    private static final int LONGEST_NAME = 40;
+
+    public Clients {
+        clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
+        Require.positive("readyWithin", readyWithin);
+        if (clients.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "clients must contain at least one client, as in orders: { http: …, write: …,"
+                            + " list: … }");
+        }
+        for (var name : clients.keySet()) {
+            if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > LONGEST_NAME) {
+                throw new IllegalArgumentException(
+                        "a client's name is its hostname and must consist of up to %s lower-case letters, digits and dashes; got '%s'"
+                                .formatted(LONGEST_NAME, name));
+            }
+        }
+    }
+
+    public Set<String> names() {
+        return clients.keySet();
+    }
+
+    /// The warm-up of a run in which some client never becomes ready.
+    public Duration longestWarmup(Duration least) {
+        return least.plus(wholeSteps(readyWithin));
+    }
+
+    /// The warm-up of a run; empty if some client has not become ready in its trace.
+    ///
+    /// @param least the warm-up that the scenario specifies
+    public Optional<Duration> warmup(Duration least, Trace trace) {
+        return readyAt(trace)
+                .map(time -> least.plus(wholeSteps(Duration.ofNanos(time.nanos()).minus(least))));
+    }
+
+    private static Duration wholeSteps(Duration time) {
+        return time.isPositive()
+                ? STEP.multipliedBy(time.minusNanos(1).dividedBy(STEP) + 1)
+                : Duration.ZERO;
+    }
+
+    private Optional<SimTime> readyAt(Trace trace) {
+        var waiting = new HashSet<>(names());
+        for (var entry : trace.only(Printed.class)) {
+            if (waiting.contains(entry.actor())
+                    && StatusLine.READY.in(((Printed) entry.what()).line()).isPresent()) {
+                waiting.remove(entry.actor());
+                if (waiting.isEmpty()) {
+                    return Optional.of(entry.time());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

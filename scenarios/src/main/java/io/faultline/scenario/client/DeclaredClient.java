@@ -1,0 +1,138 @@
+package io.faultline.scenario.client;
+
+import io.faultline.model.Rate;
+import io.faultline.model.Setting;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.scenario.format.Literal;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A client. Its operations decide its workload: see [ClientWorkload].
+public record DeclaredClient(
+        @Setting("the service that receives the HTTP requests; default: none")
+                Optional<HttpService> http,
+        @Setting("the cluster that has the topics; default: none") Optional<KafkaCluster> kafka,
+        @Setting(
+                        value =
+                                "the average rate of operations, at random intervals; lower while"
+                                        + " sessions wait for responses",
+                        byDefault = "10/s")
+                Rate rate,
+        @Setting(
+                        value = "the number of sessions, each of which makes one call at a time",
+                        byDefault = "4")
+                int concurrency,
+        @Setting(
+                        value =
+                                "the number of values of $key, or of lists that transactions use at"
+                                        + " a time",
+                        byDefault = "4")
+                int keys,
+        @Setting("the existing accounts between which transfer moves money") List<Literal> accounts,
+        @Setting(
+                        "stores the unique $id; without list, it overwrites the value of $key;"
+                                + " default: none")
+                Optional<RequestTemplate> write,
+        @Setting("appends $id to the list $key; default: none") Optional<RequestTemplate> append,
+        @Setting(
+                        "returns the value of $key; with list, looks up $id after its write; status"
+                                + " 404 means that there is none; default: none")
+                Optional<RequestTemplate> read,
+        @Setting("returns all stored ids; default: none") Optional<RequestTemplate> list,
+        @Setting("returns the ids in a second place, which may lag and repeat them; default: none")
+                Optional<RequestTemplate> copy,
+        @Setting("moves $amount, from 1 to 5, from the account $from to $to; default: none")
+                Optional<RequestTemplate> transfer,
+        @Setting("returns the balances of all accounts; default: none")
+                Optional<RequestTemplate> balances,
+        @Setting(
+                        "runs the appends and reads in $operations as one transaction, and returns"
+                                + " them with the lists that were read; default: none")
+                Optional<RequestTemplate> transaction) {
+
+    private static final int MOST = 1000;
+
+    public DeclaredClient {
+        accounts = List.copyOf(accounts);
+        checkCount("concurrency", concurrency);
+        checkCount("keys", keys);
+        var operations =
+                operations(write, append, read, list, copy, transfer, balances, transaction);
+        ClientWorkload.of(operations.keySet()).check(operations, keys);
+        checkUse(
+                "http",
+                http.isPresent(),
+                operations.values().stream().anyMatch(it -> it.topic().isEmpty()));
+        checkUse(
+                "kafka",
+                kafka.isPresent(),
+                operations.values().stream().anyMatch(it -> it.topic().isPresent()));
+        if (transfer.isEmpty() && !accounts.isEmpty()) {
+            throw new IllegalArgumentException("accounts apply only to transfers; remove them");
+        }
+        if (transfer.isPresent()
+                && (accounts.size() < 2
+                        || accounts.stream().distinct().count() < accounts.size()
+                        || !accounts.stream().allMatch(it -> it.text().matches("[\\w.@-]+")))) {
+            throw new IllegalArgumentException(
+                    "accounts must be at least two different names or numbers without spaces, as in"
+                            + " [1, 2, 3]; got "
+                            + accounts);
+        }
+    }
+
+    private static void checkCount(String name, int count) {
+        if (count < 1 || count > MOST) {
+            throw new IllegalArgumentException(
+                    "%s must be between 1 and %s; got %s".formatted(name, MOST, count));
+        }
+    }
+
+    private static void checkUse(String protocol, boolean isGiven, boolean isUsed) {
+        if (isGiven != isUsed) {
+            throw new IllegalArgumentException(
+                    (isUsed
+                                    ? "its requests need '%1$s', as in %1$s: { hosts: NAME }"
+                                    : "no request uses '%s'; remove it")
+                            .formatted(protocol));
+        }
+    }
+
+    @SafeVarargs
+    private static Map<String, RequestTemplate> operations(Optional<RequestTemplate>... requests) {
+        var names =
+                List.of(
+                                "write",
+                                "append",
+                                "read",
+                                "list",
+                                "copy",
+                                "transfer",
+                                "balances",
+                                "transaction")
+                        .iterator();
+        var operations = new LinkedHashMap<String, RequestTemplate>();
+        for (var request : requests) {
+            var name = names.next();
+            request.ifPresent(it -> operations.put(name, it));
+        }
+        return operations;
+    }
+
+    /// The requests that it has, by their keys.
+    public Map<String, RequestTemplate> operations() {
+        return operations(write, append, read, list, copy, transfer, balances, transaction);
+    }
+
+    /// The hosts to which it connects.
+    public List<NodeId> hosts() {
+        return Stream.of(http.map(HttpService::hosts), kafka.map(KafkaCluster::hosts))
+                .flatMap(Optional::stream)
+                .flatMap(List::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,69 @@
+package io.faultline.scenario.client;
+
+import com.jayway.jsonpath.InvalidPathException;
+import com.jayway.jsonpath.JsonPath;
+
+import io.faultline.driver.ClientDriver;
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.Libraries;
+import io.faultline.scenario.service.Service;
+
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The classes of a client's process. An HTTP client needs only what comes with Faultline.
+public final class DriverClassPath {
+
+    /// Without it, SLF4J warns on standard error that it has no provider.
+    private static final String VERBOSITY = "slf4j.internal.verbosity";
+
+    static final Map<String, String> PROPERTIES = Map.of(VERBOSITY, "ERROR");
+
+    /// One class of each jar.
+    private static final List<String> BUNDLED =
+            List.of(
+                    ClientDriver.class.getName(),
+                    "com.jayway.jsonpath.JsonPath",
+                    "net.minidev.json.JSONValue",
+                    "net.minidev.asm.BeansAccess",
+                    "org.slf4j.LoggerFactory");
+
+    private DriverClassPath() {}
+
+    /// Maven fetches Kafka's client library on first use.
+    ///
+    /// @throws IllegalArgumentException if it cannot
+    public static List<Path> of(DeclaredClient client) {
+        var kafka =
+                client.kafka().stream()
+                        .map(_ -> new Libraries(List.of(Service.kafkaClients())).classPath())
+                        .flatMap(text -> ClassPath.of(text, "kafka").places().stream());
+        return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), kafka)
+                .distinct()
+                .toList();
+    }
+
+    private static Path location(String name) {
+        try {
+            var type = Class.forName(name, false, DriverClassPath.class.getClassLoader());
+            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (ClassNotFoundException | URISyntaxException e) {
+            throw new IllegalStateException("cannot locate " + name + ", which clients need", e);
+        }
+    }
+
+    /// Why the library that the client will use rejects a JSONPath, if it does.
+    public static Optional<String> mistakeIn(String path) {
+        PROPERTIES.forEach(System.getProperties()::putIfAbsent);
+        try {
+            JsonPath.compile(path);
+            return Optional.empty();
+        } catch (InvalidPathException | IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.faultline.scenario.client;
+
+import io.faultline.model.Require;
+import io.faultline.model.Setting;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.scenario.format.Literal;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// How a client reaches a service over HTTP, and what its responses mean.
+public record HttpService(
+        @Setting("the programs or hosts that serve the requests, which go to each in turn")
+                List<NodeId> hosts,
+        @Setting(value = "the port of each host", byDefault = "8080") int port,
+        @Setting(value = "how long an attempt may take", byDefault = "2s") Duration timeout,
+        @Setting(
+                        value =
+                                "how often a failed request is sent again, to the next host; after"
+                                    + " an unknown outcome, a request that changes data is retried"
+                                    + " only if it contains $id",
+                        byDefault = "0")
+                int retries,
+        @Setting(value = "the statuses that mean success, such as 201 or 2xx", byDefault = "[2xx]")
+                List<Literal> ok,
+        @Setting(
+                        value =
+                                "the statuses that mean that the request had no effect; any status"
+                                        + " in neither list leaves the outcome unknown",
+                        byDefault = "[4xx]")
+                List<Literal> refused) {
+
+    private static final int HIGHEST_PORT = 65_535;
+
+    public HttpService {
+        hosts = List.copyOf(hosts);
+        ok = List.copyOf(ok);
+        refused = List.copyOf(refused);
+        checkAddress(hosts, port, timeout);
+        Require.notNegative("retries", retries);
+        if (ok.isEmpty()) {
+            throw new IllegalArgumentException("ok must contain at least one status");
+        }
+        for (var status : Stream.concat(ok.stream(), refused.stream()).toList()) {
+            if (!status.text().matches("[2-5](\\d\\d|xx)")) {
+                throw new IllegalArgumentException(
+                        "a status must be a code from 200 to 599, or a class such as 4xx; got '%s'"
+                                .formatted(status));
+            }
+            if (ok.contains(status) && refused.contains(status)) {
+                throw new IllegalArgumentException(
+                        "status %s must not be both ok and refused".formatted(status));
+            }
+        }
+    }
+
+    static void checkAddress(List<NodeId> hosts, int port, Duration timeout) {
+        if (hosts.isEmpty()) {
+            throw new IllegalArgumentException("hosts must name at least one program");
+        }
+        if (port < 1 || port > HIGHEST_PORT) {
+            throw new IllegalArgumentException(
+                    "port must be between 1 and %s; got %s".formatted(HIGHEST_PORT, port));
+        }
+        if (timeout.toMillis() < 1) {
+            throw new IllegalArgumentException("timeout must be at least 1ms");
+        }
+    }
+}

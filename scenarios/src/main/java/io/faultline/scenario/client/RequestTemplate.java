@@ -1,0 +1,118 @@
+package io.faultline.scenario.client;
+
+import io.faultline.driver.Placeholders;
+import io.faultline.model.Setting;
+import io.faultline.scenario.format.JsonText;
+import io.faultline.scenario.format.Literal;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The request of one operation, with [Placeholders].
+public record RequestTemplate(
+        @Setting("the path of a GET request; default: none") Optional<String> get,
+        @Setting("the path of a POST request; default: none") Optional<String> post,
+        @Setting("the path of a PUT request; default: none") Optional<String> put,
+        @Setting("the path of a PATCH request; default: none") Optional<String> patch,
+        @Setting(
+                        "the Kafka topic to which write produces a record, or which list or copy"
+                                + " reads from the beginning; default: none")
+                Optional<String> topic,
+        @Setting("the key of the Kafka record; default: $key") Optional<String> key,
+        @Setting("the headers of the request or record") Map<String, Literal> headers,
+        @Setting("the body, written as YAML and sent as JSON; default: none")
+                Optional<JsonText> json,
+        @Setting("the body as text; default: none, or $id for a record") Optional<String> body,
+        @Setting(
+                        "for read, list and copy: the JSONPath of the ids in the response or in"
+                                + " each record; default: the whole body, as JSON or plain text")
+                Optional<String> ids,
+        @Setting(
+                        "for balances and transaction: the JSONPath of the balances or the"
+                                + " completed operations; default: the whole body")
+                Optional<String> values) {
+
+    public RequestTemplate {
+        headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+        var paths = Stream.of(get, post, put, patch).flatMap(Optional::stream).toList();
+        if (paths.size() + topic.stream().count() != 1) {
+            throw new IllegalArgumentException(
+                    "a request must have exactly one of get, post, put, patch and topic, as in"
+                            + " post: /orders");
+        }
+        if (json.isPresent() && body.isPresent()) {
+            throw new IllegalArgumentException("a request must not have both json and body");
+        }
+        if (key.isPresent() && topic.isEmpty()) {
+            throw new IllegalArgumentException("key applies only to a Kafka record; remove it");
+        }
+        if (topic.filter(name -> !name.matches("[\\w.-]{1,249}")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "topic must consist of letters, digits, '.', '_' and '-'; got '%s'"
+                            .formatted(topic.get()));
+        }
+        paths.forEach(RequestTemplate::checkPath);
+        headers.forEach(RequestTemplate::checkHeader);
+    }
+
+    private static void checkPath(String path) {
+        if (!path.startsWith("/")) {
+            throw new IllegalArgumentException(
+                    "a path must begin with '/'; got '%s'".formatted(path));
+        }
+        if (Placeholders.in(path).contains(Placeholders.OPERATIONS)) {
+            throw new IllegalArgumentException(
+                    "$operations must be in the request's content, not in its path");
+        }
+        try {
+            new URI("http://host" + path);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid path: %s; percent-encode the character"
+                            .formatted(path, e.getReason()),
+                    e);
+        }
+    }
+
+    private static void checkHeader(String name, Literal value) {
+        try {
+            HttpRequest.newBuilder().header(name, value.text());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("headers cannot be sent: " + e.getMessage(), e);
+        }
+    }
+
+    /// The HTTP method and the path; empty for Kafka.
+    Optional<Map.Entry<String, String>> target() {
+        return get.map(path -> Map.entry("GET", path))
+                .or(() -> post.map(path -> Map.entry("POST", path)))
+                .or(() -> put.map(path -> Map.entry("PUT", path)))
+                .or(() -> patch.map(path -> Map.entry("PATCH", path)));
+    }
+
+    /// The JSONPath of the result.
+    public Optional<String> selector() {
+        return ids.or(() -> values);
+    }
+
+    /// Whether it has anything to send besides its path or topic.
+    boolean hasContent() {
+        return json.isPresent() || body.isPresent() || key.isPresent() || !headers.isEmpty();
+    }
+
+    List<String> placeholders() {
+        return Stream.concat(
+                        Stream.of(get, post, put, patch, key, body, json.map(JsonText::text))
+                                .flatMap(Optional::stream),
+                        headers.values().stream().map(Literal::text))
+                .flatMap(text -> Placeholders.in(text).stream())
+                .toList();
+    }
+}

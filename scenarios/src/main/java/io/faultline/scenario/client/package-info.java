@@ -1,0 +1,2 @@
+/// The `clients` of a scenario: their settings, and the processes that they become.
+package io.faultline.scenario.client;

@@ -1,0 +1,132 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.driver.RunPhase;
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.Outcome.Ending;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.model.Part;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.ClientProcess;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.execution.AbortWatch.Ended;
+import io.faultline.scenario.program.ProgramDirectories;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Advances a run that may have declared clients. It extends the warm-up until they are ready,
+/// plans the faults then, and announces each phase to them. All this happens between events. A run
+/// without clients is planned at once, and passed through.
+final class ClientPhases {
+
+    private final Simulation simulation;
+    private final List<Path> directories = new ArrayList<>();
+    private Scenario scenario;
+    private Consumer<Scenario> planning = _ -> {};
+    private RunPhase phase = RunPhase.WARMUP;
+    private Outcome last;
+
+    /// When the next phase may begin; empty if none will.
+    private Optional<SimTime> due;
+
+    ClientPhases(Scenario scenario, Simulation simulation) {
+        this.scenario = scenario;
+        this.simulation = simulation;
+        due = scenario.clients().map(_ -> scenario.phases().start());
+    }
+
+    /// The processes of the clients. The directories of the last run must have been cleared.
+    List<Part> parts() {
+        var parts = new ArrayList<Part>();
+        scenario.clients()
+                .ifPresent(all ->
+                        all.clients()
+                                .forEach((name, client) -> {
+                                    var directory = ProgramDirectories.make(name, Optional.empty());
+                                    phase.announce(directory);
+                                    directories.add(directory);
+                                    parts.add(
+                                            ClientProcess.of(
+                                                    name,
+                                                    client,
+                                                    directory,
+                                                    scenario.phases().verify()));
+                                }));
+        return parts;
+    }
+
+    /// @param plan schedules the faults and actions, given the scenario with its actual warm-up
+    void plan(Consumer<Scenario> plan) {
+        if (scenario.clients().isPresent()) {
+            planning = plan;
+        } else {
+            plan.accept(scenario);
+        }
+    }
+
+    /// Runs to the end, or until the clients have had all their time to become ready.
+    ///
+    /// @param advance runs the simulation until a time
+    Ended run(Function<SimTime, Outcome> advance) {
+        if (scenario.clients().isEmpty()) {
+            return AbortWatch.of(scenario).run(simulation, advance);
+        }
+        while (phase == RunPhase.WARMUP && due.isPresent() && !isCutShort()) {
+            runUntil(due.get(), advance);
+        }
+        return phase == RunPhase.WARMUP
+                ? Ended.byItself(last)
+                : AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
+    }
+
+    /// Runs until a time, unless the run ends before or has passed it.
+    Outcome runUntil(SimTime end, Function<SimTime, Outcome> advance) {
+        if (scenario.clients().isEmpty()) {
+            return advance.apply(end);
+        }
+        while (due.isPresent() && !due.get().isAfter(end) && !isCutShort()) {
+            last = advance.apply(due.get());
+            if (!isCutShort()) {
+                next(scenario.clients().get());
+            }
+        }
+        boolean hasGivenUp = phase == RunPhase.WARMUP && due.isEmpty();
+        if (!hasGivenUp && !isCutShort() && !end.isBefore(simulation.now())) {
+            last = advance.apply(end);
+        }
+        return last;
+    }
+
+    private boolean isCutShort() {
+        return last != null
+                && last.ending() != Ending.END_TIME
+                && last.ending() != Ending.EXHAUSTED;
+    }
+
+    private void next(Clients clients) {
+        if (phase == RunPhase.WARMUP) {
+            var least = scenario.phases().warmup();
+            if (clients.warmup(least, simulation.trace()).isEmpty()) {
+                var limit = SimTime.of(clients.longestWarmup(least));
+                due = due.map(now -> now.plus(Clients.STEP)).filter(time -> !time.isAfter(limit));
+                return;
+            }
+            scenario = scenario.asRun(simulation.trace());
+            simulation.within(() -> planning.accept(scenario));
+        }
+        phase = RunPhase.values()[phase.ordinal() + 1];
+        directories.forEach(phase::announce);
+        var parts = scenario.phases().parts();
+        due =
+                switch (phase) {
+                    case CHAOS -> Optional.of(parts.quiet());
+                    case QUIET -> Optional.of(parts.verify());
+                    default -> Optional.empty();
+                };
+    }
+}

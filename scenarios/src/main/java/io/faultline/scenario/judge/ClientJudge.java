@@ -1,0 +1,115 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.driver.StatusLine;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.text.Printable;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.client.Clients;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/// Checks that the declared clients became ready and read the final state. Otherwise the run proves
+/// nothing, whatever its other checks say.
+final class ClientJudge {
+
+    private final Clients clients;
+
+    // Both are looked up, never iterated.
+    private final Map<String, Map<StatusLine, Trace.Entry>> lastLines = new HashMap<>();
+    private final Map<String, Trace.Entry> exits = new HashMap<>();
+
+    ClientJudge(Clients clients, Trace trace) {
+        this.clients = clients;
+        clients.names().forEach(name -> lastLines.put(name, new EnumMap<>(StatusLine.class)));
+        for (var entry : trace.only(Printed.class, ProgramStarted.class, ProgramExited.class)) {
+            switch (entry.what()) {
+                case ProgramStarted _ -> exits.remove(entry.actor());
+                case ProgramExited _ -> exits.put(entry.actor(), entry);
+                case Printed(var line, _) when lastLines.containsKey(entry.actor()) -> {
+                    for (var status : StatusLine.values()) {
+                        status.in(line)
+                                .ifPresent(_ -> lastLines.get(entry.actor()).put(status, entry));
+                    }
+                }
+                default -> {}
+            }
+        }
+    }
+
+    /// The check that does not hold, if any.
+    ///
+    /// @param isComplete whether the run reached its end
+    List<Judgement> judge(boolean isComplete) {
+        return lacking(StatusLine.READY)
+                .map(name ->
+                        open(
+                                "clients are ready",
+                                name,
+                                StatusLine.WAITING,
+                                "; if the service is only slow, raise clients.readyWithin"))
+                .or(() ->
+                        lacking(StatusLine.DONE)
+                                .filter(_ -> isComplete)
+                                .map(name ->
+                                        open(
+                                                "clients read the final state",
+                                                name,
+                                                StatusLine.UNREAD,
+                                                "; if the service is only slow to recover, raise"
+                                                        + " phases.quiet")))
+                .stream()
+                .toList();
+    }
+
+    private Optional<String> lacking(StatusLine status) {
+        return clients.names().stream()
+                .filter(name -> !lastLines.get(name).containsKey(status))
+                .findFirst();
+    }
+
+    private Judgement open(String check, String client, StatusLine failure, String remedy) {
+        var last = Optional.ofNullable(lastLines.get(client).get(failure));
+        var reason =
+                last.flatMap(entry -> failure.in(((Printed) entry.what()).line()))
+                        .orElse("it was down, or still waiting for a response");
+        var exited = exited(client);
+        return new Judgement(
+                check,
+                Concern.COVERAGE,
+                Answer.INCONCLUSIVE,
+                client
+                        + ": "
+                        + Printable.of(reason)
+                        + (exited.isEmpty()
+                                ? remedy
+                                : "; " + exited + "; restartAfter restarts a program"),
+                last.map(entry -> OptionalInt.of(entry.index())).orElse(OptionalInt.empty()));
+    }
+
+    /// The servers of a client that have ended by themselves.
+    private String exited(String client) {
+        return clients.clients().get(client).hosts().stream()
+                .map(NodeId::name)
+                .filter(exits::containsKey)
+                .map(exits::get)
+                .map(exit ->
+                        "%s exited at %s with exit code %s"
+                                .formatted(
+                                        exit.actor(),
+                                        exit.time(),
+                                        ((ProgramExited) exit.what()).code()))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,109 @@
+package io.faultline.scenario.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/// How `clients` is read, completed and written.
+class ClientSettingsTest {
+
+    private static final String SHOP =
+            """
+            apiVersion: faultline/v2
+            name: shop
+            params: { item: book }
+            programs:
+              shop: { main: io.faultline.scenario.DefectiveShop, replicas: 2 }
+            clients:
+              orders:
+                http: { hosts: shop, retries: 2 }
+                write: { post: /orders, json: { key: $id, item: $item, price: 1.50, tags: [null, "$(key)x"] } }
+                list: { get: /orders, ids: "$[*].key" }
+            swarm: { faults: 6 }
+            expect: { always: [exactly-once] }
+            """;
+
+    private static Scenario parse(String text, Map<String, String> sets) {
+        return new ScenarioParser(Judge.VOCABULARY).parse(new Source("shop.yaml", text), sets);
+    }
+
+    @Test
+    void parametersAreFilledInAndPlaceholdersKept() {
+        var client = parse(SHOP, Map.of()).clients().orElseThrow().clients().get("orders");
+        assertThat(client.write().orElseThrow().json().orElseThrow().text())
+                .isEqualTo(
+                        "{\"key\":\"$id\",\"item\":\"book\",\"price\":1.50,\"tags\":[null,\"$(key)x\"]}");
+        assertThat(client.hosts()).hasToString("[shop1, shop2]");
+    }
+
+    @Test
+    void aWrittenScenarioMeansTheSame() {
+        var scenario = parse(SHOP, Map.of()).withoutParams();
+        assertThat(parse(ScenarioWriter.write(scenario), Map.of())).isEqualTo(scenario);
+        assertThat(parse(ScenarioWriter.write(scenario.drawn()), Map.of()))
+                .isEqualTo(scenario.drawn());
+    }
+
+    @Test
+    void theSwarmSparesClientsAndStoredData() {
+        var scenario = parse(SHOP, Map.of());
+        var faults =
+                LongStream.range(0, 100)
+                        .mapToObj(seed -> scenario.withSeed(seed).drawn().faults())
+                        .flatMap(it -> it.stream())
+                        .map(it -> it.fault().toString())
+                        .toList();
+        assertThat(String.join("\n", faults))
+                .contains("Crash", "Kill", "Pause", "shop1", "shop2")
+                .doesNotContain("orders", "coordinator", "mode:", "Wipe", "Corruption")
+                .doesNotContainIgnoringCase("heartbeat");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    hosts: shop               | hosts: [shoop]               | unknown node 'shoop'
+                    hosts: shop               | hosts: [orders]              | hosts must name programs
+                    orders:                   | shop1:                       | 'shop1' is already the name of a program
+                    replicas: 2               | starts: 5s                   | must not have 'starts'
+                    retries: 2                | ok: [20x]                    | a status must be a code
+                    retries: 2                | ok: [4xx]                    | must not be both ok and refused
+                    retries: 2                | port: 0                      | port must be between 1 and 65535
+                    key: $id                  | key: x                       | write must contain $id
+                    key: $id                  | key: $from                   | write has no $from; it has $id, $key
+                    key: $id                  | key: $idd                    | unknown parameter 'idd'
+                    post: /orders             | post: orders                 | a path must begin with '/'
+                    post: /orders             | post: /a b                   | is not a valid path
+                    post: /orders             | get: /orders                 | write must use post, put or patch
+                    post: /orders             | topic: orders                | its requests need 'kafka'
+                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch and topic
+                    post: /orders             | post: /a, headers: {Host: a} | restricted header name
+                    get: /orders              | get: /a, json: "{"           | json is not valid
+                    list:                     | copy:                        | a client must have write and list
+                    ids: "$[*].key"           | ids: "$[*"                   | shop.yaml:10:32: ids must be a JSONPath
+                    ids: "$[*].key"           | values: "$[*]"               | 'values' does not apply to list; use 'ids'
+                    swarm: { faults: 6 }      | phases: { verify: 0s }       | verify must be at least 1s
+                    """)
+    void aMistakeIsReportedWithItsRemedy(String right, String wrong, String message) {
+        assertThat(SHOP).contains(right);
+        assertThatThrownBy(() -> parse(SHOP.replace(right, wrong), Map.of()))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(message);
+    }
+}
