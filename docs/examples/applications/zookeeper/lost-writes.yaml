@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: zookeeper-lost-writes
 about: five ZooKeeper servers are killed and restarted at random; does each of them have every acknowledged write?
-params: { release: 3.9.3 }
+params: { release: 3.9.3, logLevel: error }
 programs:
   libraries:
     - org.slf4j:slf4j-simple:2.0.17
@@ -11,7 +11,7 @@ programs:
   zk1:
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain
     arguments: [zoo.cfg]
-    properties: { org.slf4j.simpleLogger.defaultLogLevel: error, zookeeper.preAllocSize: 64 }
+    properties: { org.slf4j.simpleLogger.defaultLogLevel: $logLevel, zookeeper.preAllocSize: 64 }
     files:
       data/myid: 1
       zoo.cfg: |
@@ -39,6 +39,7 @@ programs:
     main: Reader.java
     arguments: ["zk1:2181", "zk2:2181", "zk3:2181", "zk4:2181", "zk5:2181"]
     starts: 75s
+roles: { leader: { listensOn: 2888 } }
 phases: { warmup: 5s, chaos: 60s, quiet: 35s }
 swarm: { faults: 20, nodes: [zk1, zk2, zk3, zk4, zk5], kinds: [kill] }
 expect:

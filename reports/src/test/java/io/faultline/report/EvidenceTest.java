@@ -3,6 +3,9 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.faultline.model.fault.RoleRule;
+import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.Thread.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -176,6 +180,23 @@ class EvidenceTest {
     }
 
     @Test
+    void rolesBeforeTheFailureAreListed() {
+        var leader = new RoleRule(Optional.of(2888), Optional.empty(), Optional.empty());
+        var trace =
+                new ProgramTrace("a", "b")
+                        .with(new Roles(Map.of("leader", leader)))
+                        .at(1000, "a", new PortOpened(2888))
+                        .down(2000, "kill", "a")
+                        .at(3000, "b", new PortOpened(2888))
+                        .print(4000, "b", "bad")
+                        .violates("no printed")
+                        .at(5000, "a", new PortOpened(2888));
+
+        assertThat(texts(evidence(trace).roles().orElseThrow()))
+                .containsExactly("a leader, until 2.000s", "b leader");
+    }
+
+    @Test
     void aColouredValueIsFound() {
         var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 
@@ -254,19 +275,22 @@ class EvidenceTest {
     }
 
     @Test
-    void aDumpGroupsIdenticalStacksAndPutsLockWaitsFirst() {
+    void aDumpGroupsIdenticalStacksAndPutsContendedLocksFirst() {
         var stacks = new ArrayList<Stack>();
         for (int i = 1; i <= 5; i++) {
             stacks.add(Stack.of("pool-" + i, State.WAITING, List.of("at java.base/Queue.take")));
         }
         stacks.add(Stack.of("reader", State.WAITING, List.of("at App.read")));
-        stacks.add(Stack.of("x\n", State.BLOCKED, List.of("- waiting to lock <A>", "at App.run")));
+        stacks.add(Stack.of("owner", State.WAITING, List.of("at App.write")));
+        stacks.add(
+                Stack.of("x\n", State.BLOCKED, List.of("- waiting to lock <A> held by \"owner\"")));
         var dump =
                 HostStacks.grouped(TraceBuilder.time(1), List.of(new Host("a", "up", stacks, 0)));
 
         assertThat(dump.hosts().getFirst().stacks())
                 .extracting(Stack::threads, Stack::count)
                 .containsExactly(
+                        tuple(List.of("owner"), 1),
                         tuple(List.of("x"), 1),
                         tuple(List.of("reader"), 1),
                         tuple(List.of("pool-1", "pool-2", "pool-3"), 5));

@@ -24,6 +24,7 @@ import java.util.Optional;
 /// @param warnings exceptions and warnings between the first fault and the failure
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
 /// @param discarded what the crashes before the failure discarded from the disks
+/// @param roles the roles that hosts had before the failure
 /// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
 ///   the same dump
 public record Evidence(
@@ -41,6 +42,7 @@ public record Evidence(
         Lines warnings,
         Lines threads,
         Optional<Lines> discarded,
+        Optional<Lines> roles,
         Optional<HostStacks> dump) {
 
     /// @param entry its index in the trace
@@ -84,6 +86,7 @@ public record Evidence(
                         new Section("Lines that mention " + String.join(" or ", values), mentions),
                         new Section("Threads", threads),
                         new Section("Faults before the failure", faults),
+                        new Section("Roles", roles.orElse(Lines.NONE)),
                         new Section(
                                 faults.lines().isEmpty()
                                         ? "Exceptions and warnings before the failure"

@@ -38,7 +38,8 @@ final class EvidenceSearch {
     private static final int CHECKS = 5;
     private static final int OPERATIONS = 8;
     private static final int CONCURRENT_FAULTS = 3;
-    private static final int FAULTS = 25;
+    private static final int FAULTS = 12;
+    private static final int ROLES = 8;
     private static final String BREAKS = "breaks ";
     private static final String PROGRAMS_UP = "eventually programs-up";
 
@@ -164,6 +165,7 @@ final class EvidenceSearch {
                 warnings.lines(threads.lines()),
                 threads.lines(),
                 new DiscardedWrites(run, mentions, calls).until(time, focus),
+                roles(),
                 shownDump);
     }
 
@@ -299,6 +301,19 @@ final class EvidenceSearch {
 
     private SimTime firstFault() {
         return earlierFaults().map(InjectedFault::from).findFirst().orElse(SimTime.ZERO);
+    }
+
+    private Optional<Lines> roles() {
+        var roles = new Nearest<Line>(focus, ROLES);
+        for (var it : run.rolePeriods()) {
+            if (!it.from().isAfter(time)) {
+                var until = it.to().equals(run.end()) ? "" : ", until " + Timestamps.at(it.to());
+                roles.add(
+                        it.from(), new Line(it.entry(), it.from(), it.host(), it.roles() + until));
+            }
+        }
+        return Optional.of(new Lines(roles.inOrder(), roles.omitted()))
+                .filter(it -> !it.lines().isEmpty());
     }
 
     private Lines faults() {

@@ -57,7 +57,7 @@ public final class EvidenceText {
                 var stack = host.stacks().get(i);
                 if (i >= limit) {
                     omitted += stack.count();
-                } else if (i < FULL_STACKS || stack.waitsForLock()) {
+                } else if (i < FULL_STACKS || stack.isContended(host.stacks())) {
                     text.add("    " + stack.title());
                     stack.frames().stream().limit(limit).forEach(it -> text.add("        " + it));
                     if (stack.frames().size() > limit) {

@@ -2,7 +2,6 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeRestarted;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// The lane of the faults, and one lane for each host: its state and role, the faults that hit it,
 /// and its warnings.
@@ -44,7 +42,7 @@ final class HostLanes {
     static List<Lane> of(ProgramRun run, List<Evidence> evidence) {
         var hosts = new HostLanes(run);
         hosts.states();
-        run.roles().ifPresent(hosts::roles);
+        hosts.roles();
         hosts.faults();
         hosts.warnings();
         evidence.stream().limit(1).forEach(hosts::mentions);
@@ -149,7 +147,7 @@ final class HostLanes {
     }
 
     private void draw(String host, Period period, SimTime to, int y, int height) {
-        if (period != null && !period.label().isEmpty()) {
+        if (period != null) {
             var label = period.label();
             add(host, bar(period.from(), to, y, height, period.ink(), label, host + ": " + label));
         }
@@ -165,26 +163,12 @@ final class HostLanes {
         return tops;
     }
 
-    private void roles(Roles roles) {
+    private void roles() {
         var tops = nextStrips();
-        var current = new HashMap<String, Period>(); // looked up, never iterated
-        roles.replay(
-                run.trace(),
-                (entry, cast) -> {
-                    var host = LogLine.host(entry);
-                    var played =
-                            roles.rules().keySet().stream()
-                                    .filter(role -> cast.isPlayed(role, host))
-                                    .collect(Collectors.joining(", "));
-                    var before = current.get(host);
-                    if (tops.containsKey(host)
-                            && (before == null || !before.label().equals(played))) {
-                        draw(host, before, entry.time(), tops.get(host), STRIP);
-                        current.put(host, new Period(entry.time(), played, "f-detecting"));
-                    }
-                });
-        run.hosts()
-                .forEach(host -> draw(host, current.get(host), run.end(), tops.get(host), STRIP));
+        for (var it : run.rolePeriods()) {
+            var period = new Period(it.from(), it.roles(), "f-detecting");
+            draw(it.host(), period, it.to(), tops.getOrDefault(it.host(), 0), STRIP);
+        }
     }
 
     /// Faults that do not show in a host's state, and cuts of its links.

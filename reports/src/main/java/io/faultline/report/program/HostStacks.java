@@ -60,23 +60,32 @@ public record HostStacks(SimTime time, List<Host> hosts) {
         }
 
         /// Whether a frame belongs to the program or one of its libraries.
-        static boolean isOwn(String frame) {
+        private static boolean isOwn(String frame) {
             return frame.startsWith("at ") && JDK.stream().noneMatch(frame::startsWith);
+        }
+
+        /// Whether its threads wait for a lock, or hold one for which others wait.
+        boolean isContended(List<Stack> others) {
+            return waitsForLock() || others.stream().anyMatch(other -> other.waitsFor(this));
+        }
+
+        private boolean waitsFor(Stack owner) {
+            return waitsForLock()
+                    && owner.threads.stream()
+                            .anyMatch(
+                                    name -> frames.getFirst().endsWith(" held by \"" + name + '"'));
         }
 
         boolean waitsForLock() {
             return !frames.isEmpty() && frames.getFirst().startsWith("- waiting to lock");
         }
 
-        /// Threads that wait for a lock are the most telling, and idle pool threads the least.
+        /// The main thread is the most telling, and idle pool threads are the least.
         private int rank() {
-            if (waitsForLock()) {
+            if (threads.contains("main")) {
                 return 0;
             }
-            if (threads.contains("main")) {
-                return 1;
-            }
-            return frames.stream().anyMatch(Stack::isOwn) ? 2 : 3;
+            return frames.stream().anyMatch(Stack::isOwn) ? 1 : 2;
         }
 
         /// For example `"a", "b", "c" and 7 more: WAITING`.
@@ -89,13 +98,18 @@ public record HostStacks(SimTime time, List<Host> hosts) {
                     + state;
         }
 
-        /// The innermost frame outside the JDK, or else the innermost one.
+        /// The innermost frame outside the JDK and the JDK method that it calls, or else the
+        /// innermost frame.
         String place() {
-            return Stream.concat(
-                            frames.stream().filter(Stack::isOwn),
-                            frames.stream().filter(frame -> frame.startsWith("at ")))
-                    .findFirst()
-                    .orElse("");
+            var calls = frames.stream().filter(frame -> frame.startsWith("at ")).toList();
+            int own = (int) calls.stream().takeWhile(frame -> !isOwn(frame)).count();
+            if (own == 0 || own == calls.size()) {
+                return calls.isEmpty() ? "" : calls.getFirst();
+            }
+            var called = calls.get(own - 1);
+            int start = Math.max(called.indexOf('/'), called.indexOf(' ')) + 1;
+            int end = called.lastIndexOf('(');
+            return (end > start ? "in " + called.substring(start, end) + " " : "") + calls.get(own);
         }
     }
 
@@ -108,11 +122,15 @@ public record HostStacks(SimTime time, List<Host> hosts) {
     private static Host grouped(Host host, int budget) {
         var groups = new LinkedHashMap<List<Object>, Stack>();
         host.stacks().forEach(it -> groups.merge(List.of(it.state(), it.frames()), it, Stack::and));
+        var all = List.copyOf(groups.values());
+        var waiting = all.stream().filter(Stack::waitsForLock).toList();
+        var order =
+                Comparator.comparing((Stack it) -> !it.isContended(waiting))
+                        .thenComparingInt(Stack::rank);
         var kept = new ArrayList<Stack>();
         int left = budget;
         int omitted = 0;
-        for (var group :
-                groups.values().stream().sorted(Comparator.comparingInt(Stack::rank)).toList()) {
+        for (var group : all.stream().sorted(order).toList()) {
             var stack = group.printable();
             int size =
                     stack.title().length() + stack.frames().stream().mapToInt(String::length).sum();

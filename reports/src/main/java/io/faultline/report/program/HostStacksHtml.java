@@ -35,7 +35,7 @@ final class HostStacksHtml {
         int left = budget;
         int omitted = host.omitted();
         for (var stack : host.stacks()) {
-            var markup = markup(stack);
+            var markup = markup(stack, stack.isContended(host.stacks()));
             if (Excerpts.bytes(markup) <= left) {
                 left -= Excerpts.bytes(markup);
                 html.raw(markup);
@@ -52,11 +52,11 @@ final class HostStacksHtml {
         html.raw("</details>\n");
     }
 
-    private static String markup(Stack stack) {
+    private static String markup(Stack stack, boolean isOpen) {
         var html = Html.part();
         html.write(
                 "<details%s><summary><b>%s</b> %s</summary><pre>",
-                stack.waitsForLock() ? " open" : "", stack.title(), stack.place());
+                isOpen ? " open" : "", stack.title(), stack.place());
         stack.frames().forEach(frame -> html.text(frame + "\n"));
         html.raw("</pre></details>\n");
         return html.toString();

@@ -168,6 +168,6 @@ final class LogHtml {
         }
         html.raw("Lines in italics are events, not program output.");
         html.raw(" The full output is in <a href=\"hosts/merged.log\">hosts/merged.log</a>");
-        html.raw(" and, for each start, beside it; <code>faultline logs</code> filters it.</p>\n");
+        html.raw("; <code>faultline logs</code> filters it.</p>\n");
     }
 }

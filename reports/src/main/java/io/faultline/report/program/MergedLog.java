@@ -34,6 +34,9 @@ import java.util.function.Consumer;
 /// Reads the output and the events of all hosts in order, without retaining them.
 final class MergedLog {
 
+    /// The start of the line for a failed connection.
+    static final String CONNECTION = "connection with ";
+
     private final ProgramRun run;
     private final Map<String, LogLevel> levels = new HashMap<>(); // of each host's last line
     private final Map<Strike, InjectedFault> faults = new HashMap<>(); // looked up, never iterated
@@ -151,15 +154,16 @@ final class MergedLog {
     }
 
     static String describe(ConnectionFailed failed) {
-        return "connection with %s (port %s) %s"
-                .formatted(
-                        failed.peer(),
-                        failed.port(),
-                        switch (failed.why()) {
-                            case REFUSED -> "refused";
-                            case RESET -> "reset";
-                            case TIMED_OUT -> "timed out";
-                        });
+        return CONNECTION
+                + "%s (port %s) %s"
+                        .formatted(
+                                failed.peer(),
+                                failed.port(),
+                                switch (failed.why()) {
+                                    case REFUSED -> "refused";
+                                    case RESET -> "reset";
+                                    case TIMED_OUT -> "timed out";
+                                });
     }
 
     private static LogLine event(Trace.Entry entry, LogLevel level, String text) {

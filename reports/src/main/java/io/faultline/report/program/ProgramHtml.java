@@ -10,6 +10,7 @@ public final class ProgramHtml {
     private static final double GROWTH = 1.25;
 
     private static final int LOG_BYTES = 2_500_000;
+    private static final long MILLISECOND = 1_000_000;
 
     private ProgramHtml() {}
 
@@ -23,10 +24,26 @@ public final class ProgramHtml {
         int used = (int) (GROWTH * Excerpts.bytes(timeline.toString() + unlinked));
         var log = new LogHtml(run, evidence, Math.min(LOG_BYTES, budget - used));
         if (!evidence.isEmpty()) {
-            html.raw("<h2 id=\"witness\">Witness</h2>\n");
+            html.raw(
+                    "<h2 id=\"witness\">Witness <small><a href=\"#when\">Timeline</a> · <a"
+                            + " href=\"#output\">Log</a></small></h2>\n");
             EvidenceHtml.write(evidence, log::has, html);
+            debugHint(evidence.getFirst(), html);
         }
         html.raw("<h2 id=\"when\">Timeline</h2>\n" + timeline + "<h2 id=\"output\">Log</h2>\n");
         log.write(html);
+    }
+
+    /// Suggests a stop before the first operation of the witness, or else before its focus.
+    private static void debugHint(Evidence evidence, Html html) {
+        var time =
+                evidence.operations().stream()
+                        .map(Evidence.Operation::from)
+                        .findFirst()
+                        .orElse(evidence.focus());
+        html.write(
+                "<p class=\"note\">To replay the run under a debugger, in this directory:"
+                        + " <code>faultline replay . --debug --at %ss</code></p>\n",
+                Timestamps.seconds(time.nanos() / MILLISECOND * MILLISECOND));
     }
 }

@@ -21,7 +21,7 @@ public final class ProgramRun {
     private final Trace trace;
     private final SimTime end;
     private final List<Parting> cuts;
-    private final Optional<Roles> roles;
+    private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps dumps;
     private final SortedSet<String> hosts = new TreeSet<>();
@@ -39,11 +39,12 @@ public final class ProgramRun {
         this.trace = trace;
         this.end = end;
         this.cuts = List.copyOf(cuts);
-        this.roles = roles;
+
         this.diskLosses = List.copyOf(diskLosses);
         this.dumps = dumps;
         trace.only(ProgramStarted.class).forEach(entry -> hosts.add(entry.actor()));
         faults = InjectedFault.in(trace, hosts, cuts);
+        rolePeriods = roles.map(defined -> RolePeriod.in(trace, end, defined)).orElse(List.of());
     }
 
     /// The evidence for the violations of a verdict, the earliest first.
@@ -63,8 +64,8 @@ public final class ProgramRun {
         return cuts;
     }
 
-    Optional<Roles> roles() {
-        return roles;
+    List<RolePeriod> rolePeriods() {
+        return rolePeriods;
     }
 
     List<DiskLoss> diskLosses() {

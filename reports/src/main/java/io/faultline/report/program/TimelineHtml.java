@@ -103,7 +103,9 @@ final class TimelineHtml {
         for (var state : List.of(HostState.PAUSED, HostState.KILLED, HostState.CRASHED)) {
             key(state.ink(), 18, state.description());
         }
-        run.roles().ifPresent(_ -> key("f-detecting", 18, "role"));
+        if (!run.rolePeriods().isEmpty()) {
+            key("f-detecting", 18, "role");
+        }
         key("f-bad", 2, "warning or error");
         if (!run.calls().isEmpty()) {
             for (var status : Status.values()) {

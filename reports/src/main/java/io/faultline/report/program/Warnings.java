@@ -3,6 +3,7 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.program.LogLine.Source;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,7 +36,13 @@ final class Warnings {
         if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
         }
-        var key = List.of(line.host(), LogTemplate.of(line.text()));
+        // When a host is down, connections fail on all others; these must not crowd out their
+        // output.
+        var host =
+                line.source() == Source.EVENT && line.text().startsWith(MergedLog.CONNECTION)
+                        ? ""
+                        : line.host();
+        var key = List.of(host, LogTemplate.of(line.text()));
         if (groups.size() < DISTINCT || groups.containsKey(key)) {
             groups.merge(key, new Group(line.excerpt(0), 1), this::merge);
         } else {

@@ -13,6 +13,7 @@ import io.faultline.report.goal.ProgramsUp;
 import io.faultline.report.program.HangDumps;
 import io.faultline.report.program.HostStacks;
 import io.faultline.scenario.Eventually;
+import io.faultline.scenario.Phases;
 import io.faultline.scenario.Scenario;
 
 import java.util.Comparator;
@@ -28,7 +29,7 @@ final class HangWatch {
     private final Scenario scenario;
     private final Simulation simulation;
     private final World world;
-    private Optional<SimTime> deadline = Optional.empty();
+    private boolean isPastDeadline;
     private Optional<HostStacks> atDeadlock = Optional.empty();
     private Optional<HostStacks> atDeadline = Optional.empty();
 
@@ -37,12 +38,6 @@ final class HangWatch {
         this.simulation = simulation;
         this.world = world;
         if (scenario.programs().isPresent()) {
-            deadline =
-                    scenario.expect().eventually().stream()
-                            .filter(HangWatch::isProgramsUp)
-                            .flatMap(it -> it.within().limit().stream())
-                            .map(endOfChaos()::plus)
-                            .min(Comparator.naturalOrder());
             simulation.listen(entry -> {
                 if (entry.what() instanceof ThreadDeadlock && atDeadlock.isEmpty()) {
                     atDeadlock = dump(entry.time());
@@ -55,16 +50,31 @@ final class HangWatch {
         return expected.goal().equals(UP.name());
     }
 
+    private Phases phases() {
+        return scenario.phases();
+    }
+
     private SimTime endOfChaos() {
-        return scenario.phases().parts().quiet();
+        return phases().parts().quiet();
+    }
+
+    /// When `programs-up` is due, unless that has passed. A rerun with other random numbers may
+    /// already be beyond it.
+    private Optional<SimTime> deadline() {
+        return scenario.expect().eventually().stream()
+                .filter(it -> !isPastDeadline && isProgramsUp(it))
+                .flatMap(it -> it.within().limit().stream())
+                .min(Comparator.naturalOrder())
+                .map(within -> endOfChaos().plus(within))
+                .filter(due -> !due.isBefore(simulation.now()));
     }
 
     /// Wraps a function that advances the simulation, so that it stops at the deadline on the way.
     Function<SimTime, Outcome> around(Function<SimTime, Outcome> runUntil) {
         return end -> {
-            var due = deadline.filter(end::isAfter);
+            var due = deadline().filter(end::isAfter);
             if (due.isPresent()) {
-                deadline = Optional.empty();
+                isPastDeadline = true;
                 var outcome = runUntil.apply(due.get());
                 if (!isComplete(outcome)) {
                     return outcome;
@@ -112,7 +122,7 @@ final class HangWatch {
                 || trace.has(ProgramHung.class)
                 || expect.eventually().stream()
                         .anyMatch(it -> !isProgramsUp(it) || !UP.holds(trace))
-                || expect.judge(trace, scenario.phases()).stream()
+                || expect.judge(trace, phases()).stream()
                         .anyMatch(finding -> !finding.held() && finding.witness().isEmpty());
     }
 

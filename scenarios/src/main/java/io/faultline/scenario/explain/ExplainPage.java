@@ -3,6 +3,7 @@ package io.faultline.scenario.explain;
 import io.faultline.report.chart.Figure.Drawing;
 import io.faultline.report.chart.Likelihood;
 import io.faultline.report.html.Html;
+import io.faultline.report.program.EvidenceHtml;
 import io.faultline.report.text.Quantity;
 
 import java.nio.charset.StandardCharsets;
@@ -51,8 +52,15 @@ public record ExplainPage(ExplainReport report) {
     private void fill(Html html) {
         var explanation = report.explanation();
         banner(explanation, html);
-        section("Causal chain", html);
-        lines(report.chain(), html);
+        var witness = report.witness();
+        witness.ifPresent(evidence -> {
+            section("Witness", html);
+            EvidenceHtml.write(List.of(evidence), html);
+        });
+        if (witness.isEmpty() || report.hasCompleteChain()) {
+            section("Causal chain", html);
+            lines(report.chain(), html);
+        }
         explanation
                 .consequences()
                 .ifPresent(consequences -> {

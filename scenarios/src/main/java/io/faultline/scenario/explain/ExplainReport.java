@@ -3,6 +3,8 @@ package io.faultline.scenario.explain;
 import io.faultline.kernel.Trace;
 import io.faultline.report.Narration;
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.program.Evidence;
+import io.faultline.report.program.EvidenceText;
 import io.faultline.report.program.LogDifference;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.explain.Consequences.FaultAlignment;
@@ -11,6 +13,7 @@ import io.faultline.scenario.explain.Consequences.What;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,9 +39,13 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         var subject = explanation.subject();
         text.add(run.scenario() + ", seed " + run.seed() + ": " + subject.name());
         text.add(Quantity.inMilliseconds(subject.finding()));
-        text.add("");
-        text.add("Causal chain");
-        text.addAll(rounded(chain()));
+        var witness = witness();
+        witness.ifPresent(evidence -> text.addAll(EvidenceText.lines(evidence, lines)));
+        if (witness.isEmpty() || hasCompleteChain()) {
+            text.add("");
+            text.add("Causal chain");
+            text.addAll(rounded(chain()));
+        }
         explanation
                 .consequences()
                 .ifPresent(consequences -> {
@@ -67,6 +74,18 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
 
     private static List<String> rounded(List<String> lines) {
         return lines.stream().map(Quantity::inMilliseconds).toList();
+    }
+
+    /// The evidence for the failure of programs; empty for a model.
+    Optional<Evidence> witness() {
+        return explanation.run().evidence().stream()
+                .filter(it -> it.check().equals(explanation.subject().name()))
+                .findFirst();
+    }
+
+    /// The trace does not follow the data of programs, so their chain rarely reaches a fault.
+    boolean hasCompleteChain() {
+        return explanation.chain().filter(CausalChain::isComplete).isPresent();
     }
 
     /// What led to it, in lines.

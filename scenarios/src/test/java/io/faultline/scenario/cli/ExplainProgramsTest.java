@@ -131,7 +131,8 @@ class ExplainProgramsTest {
                         "without fault 0: identical up to 2.000s",
                         "without fault 1: identical up to 4.000s")
                 .containsPattern("only with fault 1: pause of a\n.* a .* lease expired\n\n")
-                .doesNotContain("only with fault 0", "warning");
+                .doesNotContain("only with fault 0", "differs before", "no known fault")
+                .contains("Witness");
         assertThat(directory.resolve("why/explain.html")).content().contains("lease expired");
         assertThat(directory.resolve("why/explain.json")).content().contains("onlyWithFault");
     }
@@ -195,6 +196,19 @@ class ExplainProgramsTest {
                 scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 7s }] }");
         assertThat(Cli.run("run", timely, "--out", at("timely")).code()).isZero();
         assertThat(fingerprint("timely")).isEqualTo(fingerprint("late"));
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aRerunWithOtherRandomNumbersMayBeginAfterTheDeadline() throws IOException {
+        var late =
+                scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 2s }] }");
+
+        var explained = Cli.run("explain", late, "--no-return", "--rolls", "1", "--out", at("why"));
+
+        assertThat(explained.code()).isZero();
+        assertThat(explained.out()).containsPattern("11.000s +1 / 1");
     }
 
     private String fingerprint(String results) throws IOException {

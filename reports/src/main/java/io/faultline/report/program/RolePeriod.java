@@ -1,0 +1,49 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.fault.Roles;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// A period in which a host has some of the roles that the scenario defines.
+///
+/// @param entry the trace index at which it begins
+/// @param roles their names, separated by commas
+/// @param to the end of the run if the host kept them
+record RolePeriod(int entry, String host, String roles, SimTime from, SimTime to) {
+
+    /// The periods of all hosts, in order of their start.
+    static List<RolePeriod> in(Trace trace, SimTime end, Roles defined) {
+        var periods = new ArrayList<RolePeriod>();
+        var current = new TreeMap<String, RolePeriod>();
+        defined.replay(
+                trace,
+                (entry, cast) -> {
+                    var host = LogLine.host(entry);
+                    var roles =
+                            defined.rules().keySet().stream()
+                                    .filter(role -> cast.isPlayed(role, host))
+                                    .collect(Collectors.joining(", "));
+                    if (current.containsKey(host) && !current.get(host).roles.equals(roles)) {
+                        periods.add(current.remove(host).until(entry.time()));
+                    }
+                    if (!roles.isEmpty()) {
+                        current.putIfAbsent(
+                                host,
+                                new RolePeriod(entry.index(), host, roles, entry.time(), end));
+                    }
+                });
+        periods.addAll(current.values());
+        periods.sort(Comparator.comparingInt(RolePeriod::entry));
+        return periods;
+    }
+
+    private RolePeriod until(SimTime end) {
+        return new RolePeriod(entry, host, roles, from, end);
+    }
+}
