@@ -75,7 +75,11 @@ public record Topology(
         }
         int most = partitions == 0 ? MAX_PARTITIONS : partitions;
         if (hosts < 1 || hosts > most) {
-            throw new IllegalArgumentException("nodes must be in [1, " + most + "]; got " + hosts);
+            throw new IllegalArgumentException(
+                    partitions == 0
+                            ? "nodes must be in [1, %s]; got %s".formatted(most, hosts)
+                            : "nodes must be from 1 to the number of shards; got %s for %s shards"
+                                    .formatted(hosts, partitions));
         }
         if (regions.size() > hosts) {
             throw new IllegalArgumentException(

@@ -157,8 +157,8 @@ class TopologyTest {
     @ParameterizedTest
     @CsvSource({
         "-1, 1, 'partitions must be in [0, 1000000]; got -1'",
-        "2, 3, 'nodes must be in [1, 2]; got 3'",
-        "2, 0, 'nodes must be in [1, 2]; got 0'"
+        "2, 3, 'nodes must be from 1 to the number of shards; got 3 for 2 shards'",
+        "2, 0, 'nodes must be from 1 to the number of shards; got 0 for 2 shards'"
     })
     void impossibleSizesAreRefused(int partitions, int nodes, String message) {
         assertThatIllegalArgumentException()

@@ -28,7 +28,8 @@ public record Ring(
         Require.atLeast(1, "neighbours", neighbours);
         if (accusers < 1 || accusers > neighbours) {
             throw new IllegalArgumentException(
-                    "accusers must be in [1, " + neighbours + "]; got " + accusers);
+                    "accusers must be from 1 to the number of watchers; got %s for %s watchers"
+                            .formatted(accusers, neighbours));
         }
     }
 

@@ -129,7 +129,8 @@ class WatchTest {
                 .withMessage("neighbours must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Ring(3, 4, Optional.empty()))
-                .withMessage("accusers must be in [1, 3]; got 4");
+                .withMessage(
+                        "accusers must be from 1 to the number of watchers; got 4 for 3 watchers");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FullMesh(0, Optional.empty()))
                 .withMessage("accusers must be at least 1; got 0");
