@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.faultline.kernel.Agenda;
 import io.faultline.report.invariant.Invariant;
@@ -10,6 +11,8 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Task;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Whatever a seed draws, of all kinds of faults: no run breaks down, no law is broken, every
@@ -149,15 +153,20 @@ class SwarmSoakTest {
 
     @ParameterizedTest
     @MethodSource("systems")
+    @Execution(ExecutionMode.CONCURRENT)
     void nothingThatASeedDrawsBreaksTheModel(String system) {
-        var text = new Source("soak.yaml", FRAME + system);
-        var scenario = new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of());
-        for (int seed = 1; seed <= RUNS / systems().count(); seed++) {
-            check(scenario.withSeed(seed));
-        }
+        var scenario = scenario(system);
+        assertAll(
+                LongStream.rangeClosed(1, RUNS / systems().count())
+                        .mapToObj(seed -> () -> check(scenario.withSeed(seed))));
     }
 
-    private static void check(Scenario scenario) {
+    static Scenario scenario(String system) {
+        var text = new Source("soak.yaml", FRAME + system);
+        return new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of());
+    }
+
+    static void check(Scenario scenario) {
         var run = Run.of(scenario, "", "", Agenda.HEAP, _ -> {});
         var result = run.result();
         assertThat(run.failure()).as("seed %d", scenario.seed()).isEmpty();
@@ -167,7 +176,7 @@ class SwarmSoakTest {
                         LAWS.contains(judgement.name()) && judgement.answer() != Answer.HELD);
         assertThat(result.findings())
                 .as("certificates, seed %d", scenario.seed())
-                .allMatch(finding -> finding.certificate().verify(result.trace()));
+                .allMatch(finding -> finding.certificate().verify(result.reading()));
         var recorded = recorded(scenario);
         assertThat(recorded.exitCode())
                 .as("%s, seed %d", recorded.findings(), scenario.seed())

@@ -64,6 +64,14 @@ final class Attempts {
         }
     }
 
+    /// Restarts the count if it has reached the limit. A shard that failed again during its last
+    /// attempt may still be queued, and that recovery is for the new failure.
+    void startAnewIfExhausted(PartitionId partition) {
+        if (newest(partition) >= (long) settings.attempts() * levels.size()) {
+            startAnew(partition);
+        }
+    }
+
     /// Counts one more attempt, which is under way until it is finished.
     ///
     /// @return its number, from 1
@@ -151,7 +159,7 @@ final class Attempts {
     ///
     /// @return it, if any runs
     Optional<Recovery> breakOff(PartitionId partition) {
-        var broken = Optional.ofNullable(running[partition.rank()]);
+        var broken = Optional.ofNullable(running[partition.rank()]).filter(it -> !it.isOver());
         broken.ifPresent(recovery -> {
             recovery.breakOff();
             Kronos.observe(new AttemptRestarted(partition, recovery.attempt()));

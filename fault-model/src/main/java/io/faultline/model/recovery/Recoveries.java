@@ -472,6 +472,7 @@ final class Recoveries {
         var drained = backlog.drain();
         if (!drained.isEmpty()) {
             Kronos.observe(new Drained(drained.size()));
+            drained.forEach(attempts::startAnewIfExhausted);
             drained.forEach(this::request);
         }
     }

@@ -92,6 +92,11 @@ public class Recovery implements Hosted {
         return level;
     }
 
+    /// Whether the attempt has ended. A paused controller may not have handled that yet.
+    boolean isOver() {
+        return over;
+    }
+
     /// Breaks the attempt off: nothing more is heard of it.
     void breakOff() {
         over = true;

@@ -1,6 +1,7 @@
 package io.faultline.report.invariant;
 
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.AttemptRestarted;
@@ -105,10 +106,12 @@ final class AttemptWatch {
     /// The count starts anew when the status of the partition changes while no attempt is under
     /// way, and when an operator asks for another recovery of it; an attempt that is under way goes
     /// on, and those that follow count on. One that an operator has broken off is replaced by the
-    /// next at once, which may be one more than there are, if it was the last.
+    /// next at once, which may be one more than there are, if it was the last. If the shard fails
+    /// again during its last attempt, the recovery that is queued for that failure has a new count.
     static void attemptsBounded(Course course, Rules rules, Breaches breaches) {
         var finished = new HashMap<PartitionId, Integer>();
         var replacement = new HashMap<PartitionId, Integer>();
+        var failedAgain = new HashSet<PartitionId>();
         var underWay = new HashSet<PartitionId>();
         course.on(LockGranted.class).then((_, granted) -> underWay.add(granted.partition()));
         // A recovery that is called off before its first phase finishes no attempt.
@@ -135,6 +138,16 @@ final class AttemptWatch {
                 .then((_, change) -> {
                     if (!underWay.contains(change.partition())) {
                         finished.remove(change.partition());
+                        failedAgain.remove(change.partition());
+                    } else if (change.to() == PartitionStatus.FAILED) {
+                        failedAgain.add(change.partition());
+                    }
+                });
+        course.on(Escalated.class)
+                .then((_, it) -> {
+                    if (it.cause() == EscalationCause.RETRIES_EXHAUSTED
+                            && failedAgain.remove(it.partition())) {
+                        finished.remove(it.partition());
                     }
                 });
         course.on(ActionTaken.class)

@@ -6,6 +6,8 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.AttemptFinished;
+import io.faultline.model.observation.Observed.Escalated;
+import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.NodeRestarted;
@@ -26,7 +28,8 @@ import java.util.Set;
 /// Incarnations of a node, rounds of the barrier, and attempts of a recovery count up one by one. A
 /// recovery counts its attempts from 1 whenever its partition fails while none is under way, and
 /// may do so when an operator asks for another one. One that is under way when its partition fails
-/// again, because it was heard from in between, goes on, and those that follow it count on.
+/// again, because it was heard from in between, goes on, and those that follow it count on. If it
+/// was the last one allowed, the count may restart for that new failure.
 final class EpochsMonotone {
 
     private final Breaches breaches;
@@ -35,6 +38,7 @@ final class EpochsMonotone {
     private final Set<PartitionId> underWay = new HashSet<>();
     private final Set<PartitionId> running = new HashSet<>();
     private final Set<PartitionId> mayStartOver = new HashSet<>();
+    private final Set<PartitionId> failedAgain = new HashSet<>();
     private long round;
 
     EpochsMonotone(Course course, Breaches breaches) {
@@ -73,8 +77,18 @@ final class EpochsMonotone {
         course.on(LockReleased.class).then((_, it) -> underWay.remove(it.partition()));
         course.on(StatusChanged.class)
                 .then((_, it) -> {
-                    if (it.to() == PartitionStatus.FAILED && !underWay.contains(it.partition())) {
+                    if (it.to() == PartitionStatus.FAILED && underWay.contains(it.partition())) {
+                        failedAgain.add(it.partition());
+                    } else if (it.to() == PartitionStatus.FAILED) {
                         attempts.remove(it.partition());
+                        failedAgain.remove(it.partition());
+                    }
+                });
+        course.on(Escalated.class)
+                .then((_, it) -> {
+                    if (it.cause() == EscalationCause.RETRIES_EXHAUSTED
+                            && failedAgain.remove(it.partition())) {
+                        mayStartOver.add(it.partition());
                     }
                 });
         course.on(ActionTaken.class)

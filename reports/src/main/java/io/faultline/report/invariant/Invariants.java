@@ -111,7 +111,8 @@ public enum Invariants implements Invariant {
                     + " or the vote did not have to be persisted",
             law(LeaderWatch::oneVoteATerm).of(ElectionObserved.class).ofTruth()),
     ONE_OWNER_AN_EPOCH(
-            "a bucket has only one owner in each epoch",
+            "a bucket has only one owner in each epoch, unless a wiped shard takes it again in an"
+                    + " epoch that it has forgotten",
             law(OwnerWatch::oneOwnerAnEpoch).of(BucketObserved.class)),
     NO_FALSE_FAILURE(
             "no shard that is actually up is declared failed; broken by detector timeouts shorter"

@@ -18,6 +18,7 @@ import io.faultline.model.observation.MigrationObserved.MigrationSettled;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.EntitiesMoved;
 import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.PhaseEntered;
@@ -41,15 +42,34 @@ final class OwnerWatch {
 
     /// No two partitions take a bucket by the same decision, so of two that serve it, one can tell
     /// that it is out of date.
+    ///
+    /// A wiped shard forgets that it has handed a bucket on. If a repeated commit then gives it
+    /// that bucket again, the bucket has two lines of owners, whose epochs may coincide. That is
+    /// for [#noStaleServing] to report.
     static void oneOwnerAnEpoch(Course course, Breaches breaches) {
         Map<Epoch, PartitionId> owners = new HashMap<>();
         course.on(BucketPlaced.class)
                 .then((_, placed) -> owners.put(new Epoch(placed.bucket(), 1), placed.owner()));
+        var buckets = course.buckets();
+        var forgotten = new HashSet<Epoch>();
+        var forked = new HashSet<Integer>();
+        course.on(NodeWiped.class)
+                .then((_, it) ->
+                        owners.forEach((epoch, owner) -> {
+                            if (buckets.hosted(it.node()).contains(owner)) {
+                                forgotten.add(epoch);
+                            }
+                        }));
         course.on(BucketTaken.class)
                 .then((entry, it) -> {
                     var epoch = new Epoch(it.bucket(), it.epoch());
                     var owner = owners.putIfAbsent(epoch, it.partition());
-                    if (owner != null && !owner.equals(it.partition())) {
+                    if (it.partition().equals(owner) && forgotten.contains(epoch)) {
+                        forked.add(it.bucket());
+                    }
+                    if (owner != null
+                            && !owner.equals(it.partition())
+                            && !forked.contains(it.bucket())) {
                         breaches.add(
                                 entry,
                                 "%s serves bucket %s in epoch %s, which belongs to %s",

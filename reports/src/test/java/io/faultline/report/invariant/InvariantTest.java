@@ -1415,6 +1415,22 @@ class InvariantTest {
         return new Broken(invariant, sentence, builder.build());
     }
 
+    @Test
+    void epochsMayCoincideOnlyAfterAWipedOwnerHasTakenTheBucketAgain() {
+        var handedOn = new BucketTaken(0, P1, 2, Duration.ZERO);
+        var again = new BucketTaken(0, P0, 1, Duration.ZERO);
+        var rival = new BucketTaken(0, P2, 2, Duration.ZERO);
+        var wiped = new NodeWiped(new NodeId("n0"));
+        var forked = buckets(ONE_OWNER_AN_EPOCH, "", handedOn, wiped, again, rival).trace();
+        var onlyWiped = buckets(ONE_OWNER_AN_EPOCH, "", handedOn, wiped, rival).trace();
+        var notWiped = buckets(ONE_OWNER_AN_EPOCH, "", handedOn, again, rival).trace();
+
+        assertThat(ONE_OWNER_AN_EPOCH.check(forked, RULES)).isEmpty();
+        assertThat(NO_STALE_SERVING.check(forked, RULES)).isNotEmpty();
+        assertThat(ONE_OWNER_AN_EPOCH.check(onlyWiped, RULES)).isNotEmpty();
+        assertThat(ONE_OWNER_AN_EPOCH.check(notWiped, RULES)).isNotEmpty();
+    }
+
     /// Whoever was paused may be told of a new owner at the instant at which it goes on.
     @Test
     void bucketsAreNotServedOnAfterAPause() {
