@@ -15,6 +15,7 @@ import io.faultline.report.metric.OwnCount;
 import io.faultline.report.metric.Tally;
 import io.faultline.scenario.cli.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -298,6 +299,8 @@ class OwnCodeTest {
 
     /// Of a process, since that is how an environment is set.
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void theEnvironmentSaysWhereClassesAreAsWell() throws Exception {
         var source = Files.writeString(folder.resolve("Hush.java"), HUSH);
         var classes = folder.resolve("classes").toString();

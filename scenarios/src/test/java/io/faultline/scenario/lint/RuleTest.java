@@ -415,6 +415,8 @@ class RuleTest {
 
     /// Of what does nothing, another value changes nothing.
     @Test
+    @Tag("slow")
+    @Tag("mutants")
     void whatHasNoEffectHasNone() {
         var others =
                 Map.of(
