@@ -197,6 +197,20 @@ class EvidenceTest {
     }
 
     @Test
+    void anErrorIsKeptAmongManyWarningsThatAreCloserToTheFailure() {
+        var trace = new ProgramTrace("a").print(1, "a", "ERROR digest mismatch");
+        for (char c = 'a'; c <= 'z'; c++) {
+            trace.print(c, "a", "WARN about " + c);
+        }
+        var warnings = evidence(trace.print(200, "a", "bad").violates("no printed")).warnings();
+
+        assertThat(texts(warnings))
+                .startsWith("a ERROR digest mismatch")
+                .endsWith("a WARN about z");
+        assertThat(warnings.omitted()).isEqualTo(12);
+    }
+
+    @Test
     void aColouredValueIsFound() {
         var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 

@@ -8,11 +8,9 @@ import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
-import io.faultline.report.invariant.Invariants;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
-import io.faultline.report.invariant.history.Durability;
-import io.faultline.report.invariant.history.Linearizability;
+import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.program.Evidence.Fault;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
@@ -114,13 +112,10 @@ final class EvidenceSearch {
     }
 
     private static Optional<Anomaly> anomaly(Judgement check, Trace trace) {
-        var name = check.name().replace(BREAKS, "");
-        if (name.equals(Invariants.NO_ACKNOWLEDGED_WRITE_LOST.key())) {
-            return Durability.check(trace).anomalies().stream().findFirst();
-        }
-        return name.equals(Invariants.LINEARIZABLE.key())
-                ? Linearizability.check(trace).anomalies().stream().findFirst()
-                : Optional.empty();
+        return HistoryCheck.named(check.name().replace(BREAKS, ""))
+                .flatMap(it ->
+                        it.check(trace).anomalies().stream()
+                                .min(Comparator.comparingInt(Anomaly::entry)));
     }
 
     /// The thread dump for a check that a hang can fail.

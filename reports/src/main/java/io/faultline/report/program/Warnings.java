@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /// Summarises the warnings and errors in a period. Lines of one host with the same [LogTemplate]
-/// count as one.
+/// count as one. Errors are kept before warnings.
 final class Warnings {
 
     private static final int SHOWN = 15;
     private static final int DISTINCT = 10_000;
 
     /// @param line the member that is closest to the focus
-    private record Group(Line line, int count) {}
+    private record Group(Line line, LogLevel level, int count) {}
 
     private final Map<List<String>, Group> groups = new LinkedHashMap<>();
     private final SimTime from;
@@ -44,7 +44,7 @@ final class Warnings {
                         : line.host();
         var key = List.of(host, LogTemplate.of(line.text()));
         if (groups.size() < DISTINCT || groups.containsKey(key)) {
-            groups.merge(key, new Group(line.excerpt(0), 1), this::merge);
+            groups.merge(key, new Group(line.excerpt(0), line.level(), 1), this::merge);
         } else {
             ungrouped++;
         }
@@ -52,7 +52,7 @@ final class Warnings {
 
     private Group merge(Group earlier, Group later) {
         var closer = distance(later) < distance(earlier) ? later : earlier;
-        return new Group(closer.line(), earlier.count() + 1);
+        return new Group(closer.line(), closer.level(), earlier.count() + 1);
     }
 
     private long distance(Group group) {
@@ -62,15 +62,21 @@ final class Warnings {
     /// @param shown lines that appear elsewhere, and are left out here
     Lines lines(Lines shown) {
         var entries = shown.lines().stream().map(Line::entry).toList();
-        var nearest = new Nearest<Group>(focus, SHOWN);
-        groups.values().stream()
-                .filter(group -> group.count() > 1 || !entries.contains(group.line().entry()))
-                .forEach(group -> nearest.add(group.line().time(), group));
-        return new Lines(
-                nearest.inOrder().stream()
+        var all =
+                groups.values().stream()
+                        .filter(group ->
+                                group.count() > 1 || !entries.contains(group.line().entry()))
+                        .toList();
+        var kept =
+                all.stream()
+                        .sorted(
+                                Comparator.comparing(Group::level)
+                                        .reversed()
+                                        .thenComparingLong(this::distance))
+                        .limit(SHOWN)
                         .map(group -> group.line().withSimilar(group.count() - 1))
                         .sorted(Comparator.comparingInt(Line::entry))
-                        .toList(),
-                nearest.omitted() + ungrouped);
+                        .toList();
+        return new Lines(kept, all.size() - kept.size() + ungrouped);
     }
 }

@@ -51,7 +51,7 @@ final class HangWatch {
     }
 
     private Phases phases() {
-        return scenario.phases();
+        return scenario.asRun(simulation.trace()).phases();
     }
 
     private SimTime endOfChaos() {
