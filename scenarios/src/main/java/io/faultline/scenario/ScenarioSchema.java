@@ -71,6 +71,7 @@ public final class ScenarioSchema {
         namePresets(schema);
         if (below(schema, "properties").containsKey("programs")) {
             programsAreASystem(schema);
+            clientsHaveDefaults(schema);
         }
         return RecordJson.text(schema);
     }
@@ -150,6 +151,29 @@ public final class ScenarioSchema {
                 List.of(
                         Map.of("required", List.of("topology")),
                         Map.of("required", List.of("programs"))));
+    }
+
+    /// A scenario with clients may leave out its phases, and name its servers without a list.
+    private static void clientsHaveDefaults(Map<String, Object> schema) {
+        var required = new ArrayList<>((List<?>) schema.get("required"));
+        required.remove("phases");
+        schema.put("required", required);
+        var types = below(schema, "$defs");
+        var phases =
+                Map.of("phases", Map.of("required", below(types, "phases").remove("required")));
+        var without = new LinkedHashMap<String, Object>();
+        without.put("required", List.of("phases"));
+        without.put("properties", phases);
+        schema.put("if", Map.of("required", List.of("clients")));
+        schema.put("else", without);
+        for (var service : List.of("http-service", "kafka-cluster")) {
+            var properties = below(below(types, service), "properties");
+            var hosts = below(properties, "hosts");
+            var description = (String) hosts.remove("description");
+            properties.put(
+                    "hosts",
+                    text(description, Map.of("anyOf", List.of(hosts, Map.of("type", "string")))));
+        }
     }
 
     /// A protocol may begin with what a real system does.

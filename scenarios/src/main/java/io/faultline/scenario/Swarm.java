@@ -51,8 +51,10 @@ public record Swarm(
                         byDefault = "100%")
                 Probability strength,
         @Setting(
-                        "the kinds of faults to generate; default: all kinds, or with clients those"
-                                + " that destroy no stored data")
+                        "the kinds of faults to generate; default: all but kill, disk-full,"
+                            + " cover-up, lying-votes and the outages of racks, zones and regions;"
+                            + " with clients, crashes, kills, stops, pauses, slowness, clock skew"
+                            + " and network faults")
                 List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
         @Setting(
