@@ -1,0 +1,32 @@
+package io.faultline.substitute.postgres;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The exclusive advisory locks of a database. A session may hold the same lock several times.
+final class AdvisoryLocks {
+
+    private record Held(SqlSession session, List<Long> key, boolean endsWithTransaction) {}
+
+    private final List<Held> held = new ArrayList<>();
+
+    boolean tryAcquire(SqlSession session, List<Long> key, boolean endsWithTransaction) {
+        return held.stream().noneMatch(it -> it.key.equals(key) && it.session != session)
+                && held.add(new Held(session, key, endsWithTransaction));
+    }
+
+    void acquire(SqlSession session, List<Long> key, boolean endsWithTransaction) {
+        if (!tryAcquire(session, key, endsWithTransaction)) {
+            throw new Blocked(other ->
+                    held.stream().anyMatch(it -> it.key.equals(key) && it.session == other));
+        }
+    }
+
+    boolean release(SqlSession session, List<Long> key) {
+        return held.remove(new Held(session, key, false));
+    }
+
+    void releaseAll(SqlSession session, boolean endsWithTransaction) {
+        held.removeIf(it -> it.session == session && it.endsWithTransaction == endsWithTransaction);
+    }
+}

@@ -1,0 +1,20 @@
+package io.faultline.substitute.postgres;
+
+import java.util.function.Predicate;
+
+/// Ends an attempt at a statement that needs a lock of another session. The statement is undone,
+/// and repeated when that session releases its locks.
+final class Blocked extends RuntimeException {
+
+    private final transient Predicate<SqlSession> holder;
+
+    /// @param holder recognises the sessions that may hold the lock
+    Blocked(Predicate<SqlSession> holder) {
+        super(null, null, false, false);
+        this.holder = holder;
+    }
+
+    boolean mayBeHeldBy(SqlSession session) {
+        return holder.test(session);
+    }
+}

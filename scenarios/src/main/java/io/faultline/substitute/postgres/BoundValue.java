@@ -1,0 +1,61 @@
+package io.faultline.substitute.postgres;
+
+import org.h2.engine.CastDataProvider;
+import org.h2.value.TypeInfo;
+import org.h2.value.Value;
+import org.h2.value.ValueNull;
+import org.h2.value.ValueNumeric;
+import org.h2.value.ValueVarchar;
+
+import java.nio.charset.StandardCharsets;
+
+/// The value of a statement's parameter.
+///
+/// @param type its type in H2's dialect; empty if the client left the type to the server
+record BoundValue(Value value, String type) {
+
+    /// @param bytes null for SQL's null
+    static BoundValue decode(byte[] bytes, int oid, boolean isBinary, CastDataProvider session) {
+        var type = PgType.withOid(oid).orElse(PgType.TEXT);
+        boolean isArray = oid == type.arrayOid();
+        Value value;
+        if (bytes == null) {
+            value = ValueNull.INSTANCE;
+        } else if (isBinary) {
+            if (oid != type.oid() && !isArray) {
+                throw SqlError.unsupported("binary parameters with type OID " + oid);
+            }
+            value =
+                    isArray
+                            ? BinaryFormat.readArray(bytes, type, session)
+                            : BinaryFormat.read(bytes, type, session);
+        } else {
+            var text = new String(bytes, StandardCharsets.UTF_8);
+            value =
+                    isArray
+                            ? TextFormat.readArray(text, type, session)
+                            : TextFormat.read(text, type, session);
+        }
+        if (isArray) {
+            return new BoundValue(value, type.h2() + " ARRAY");
+        }
+        if (value instanceof ValueNumeric number) {
+            return new BoundValue(value, "NUMERIC(1000, " + number.getBigDecimal().scale() + ")");
+        }
+        return new BoundValue(value, type == PgType.TEXT ? "" : type.h2());
+    }
+
+    /// The value for a place in a statement that expects a type.
+    Value as(TypeInfo expected) {
+        if (type.isEmpty() && value instanceof ValueVarchar) {
+            return switch (expected.getValueType()) {
+                case Value.DATE, Value.TIME, Value.TIMESTAMP ->
+                        ValueVarchar.get(TextFormat.withoutZone(value.getString()));
+                case Value.ARRAY ->
+                        TextFormat.readArray(value.getString(), PgType.of(expected), null);
+                default -> value;
+            };
+        }
+        return value;
+    }
+}

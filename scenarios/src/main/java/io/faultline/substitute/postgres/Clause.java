@@ -1,0 +1,139 @@
+package io.faultline.substitute.postgres;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// A sequence of tokens: a statement, or a part of one. Searches do not look into parentheses.
+record Clause(List<SqlToken> tokens) {
+
+    /// The keywords that can follow a table instead of an alias.
+    private static final Set<String> AFTER_TABLE =
+            Set.of(
+                    ("cross default except fetch for full group having inner intersect join left"
+                         + " limit natural offset on order overriding returning right select set"
+                         + " union using values where window with")
+                            .split(" "));
+
+    /// A table as a statement names it.
+    ///
+    /// @param schema empty if the name is unqualified
+    /// @param alias the table's name if it has no alias
+    /// @param end the index of the first token after it
+    record TableName(String schema, String name, String alias, int end) {}
+
+    int size() {
+        return tokens.size();
+    }
+
+    boolean isEmpty() {
+        return tokens.isEmpty();
+    }
+
+    /// An end token if there is none at this index.
+    SqlToken get(int index) {
+        return index >= 0 && index < size() ? tokens.get(index) : SqlToken.END;
+    }
+
+    /// Whether these keywords begin at an index.
+    boolean has(int index, String... words) {
+        for (int i = 0; i < words.length; i++) {
+            if (!get(index + i).is(words[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The index after these keywords if they are there, and otherwise the same index.
+    int skip(int index, String... words) {
+        return has(index, words) ? index + words.length : index;
+    }
+
+    /// Where these keywords begin; the size if nowhere.
+    int find(String... words) {
+        int at = 0;
+        while (at < size() && !has(at, words)) {
+            at++;
+        }
+        return at;
+    }
+
+    /// Where the first of any of these keywords is; the size if nowhere.
+    int findAny(String... words) {
+        int first = size();
+        for (var word : words) {
+            first = Math.min(first, find(word));
+        }
+        return first;
+    }
+
+    boolean contains(String... words) {
+        return find(words) < size();
+    }
+
+    Clause slice(int from, int to) {
+        int end = Math.min(to, size());
+        return new Clause(tokens.subList(Math.min(from, end), end));
+    }
+
+    Clause from(int index) {
+        return slice(index, size());
+    }
+
+    /// The clause with other tokens instead of a range.
+    Clause replace(int from, int to, SqlToken... others) {
+        var all = new ArrayList<>(slice(0, from).tokens);
+        all.addAll(List.of(others));
+        all.addAll(from(to).tokens);
+        return new Clause(all);
+    }
+
+    /// The clause without the first occurrence of these keywords.
+    Clause without(String... words) {
+        int at = find(words);
+        return replace(at, at + words.length);
+    }
+
+    /// The parts between separators, except empty ones.
+    List<Clause> split(String separator) {
+        var parts = new ArrayList<Clause>();
+        int start = 0;
+        for (int i = 0; i <= size(); i++) {
+            if (i == size() || get(i).is(separator)) {
+                if (i > start) {
+                    parts.add(slice(start, i));
+                }
+                start = i + 1;
+            }
+        }
+        return parts;
+    }
+
+    /// Visits all tokens, including nested ones.
+    void walk(Consumer<SqlToken> visitor) {
+        for (var token : tokens) {
+            visitor.accept(token);
+            if (token.inner() != null) {
+                token.inner().walk(visitor);
+            }
+        }
+    }
+
+    /// Whether the table that ends before this index has an alias.
+    boolean hasAlias(int index) {
+        var token = get(index);
+        return token.type() == SqlToken.Type.QUOTED
+                || token.type() == SqlToken.Type.WORD && !AFTER_TABLE.contains(token.text());
+    }
+
+    TableName tableAt(int index) {
+        boolean isQualified = has(index + 1, ".");
+        int at = isQualified ? index + 2 : index;
+        var name = get(at).text();
+        int alias = hasAlias(at + 1) ? skip(at + 1, "as") : at;
+        return new TableName(
+                isQualified ? get(index).text() : "", name, get(alias).text(), alias + 1);
+    }
+}

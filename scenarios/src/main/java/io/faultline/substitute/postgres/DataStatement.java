@@ -1,0 +1,199 @@
+package io.faultline.substitute.postgres;
+
+import io.faultline.substitute.postgres.Clause.TableName;
+import io.faultline.substitute.postgres.StatementResult.Field;
+
+import org.h2.value.Value;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/// A query, or a statement that changes rows.
+final class DataStatement {
+
+    private final SqlSession session;
+    private final Clause statement;
+    private final List<BoundValue> parameters;
+    private final Dialect dialect;
+    private final String command;
+
+    /// The statement to repeat after a lock wait; null before the first attempt.
+    private Clause repetition;
+
+    DataStatement(SqlSession session, Clause statement, List<BoundValue> parameters) {
+        this.session = session;
+        this.statement = withInlinedQuery(statement);
+        this.parameters = parameters;
+        dialect = new Dialect(session, parameters);
+        command = this.statement.get(0).text().toUpperCase(Locale.ROOT);
+    }
+
+    /// H2 has no `WITH` before `UPDATE`, `DELETE` or `INSERT`, so a single named query that is used
+    /// once takes the place of its name.
+    private static Clause withInlinedQuery(Clause statement) {
+        int body = statement.skip(3, "materialized");
+        if (!statement.has(0, "with")
+                || !statement.has(2, "as")
+                || List.of("update", "delete", "insert").stream()
+                        .noneMatch(statement.get(body + 1)::is)) {
+            return statement;
+        }
+        var uses = new ArrayList<SqlToken>();
+        var inlined = inline(statement.from(body + 1), statement.get(1), statement.get(body), uses);
+        if (uses.size() != 1 || !statement.get(body).inner().has(0, "select")) {
+            throw SqlError.unsupported("this form of WITH");
+        }
+        return inlined;
+    }
+
+    private static Clause inline(
+            Clause clause, SqlToken name, SqlToken query, List<SqlToken> uses) {
+        var tokens = new ArrayList<SqlToken>();
+        for (int i = 0; i < clause.size(); i++) {
+            var token = clause.get(i);
+            if (token.equals(name) && (clause.has(i - 1, "from") || clause.has(i - 1, "join"))) {
+                uses.add(token);
+                tokens.addAll(clause.hasAlias(i + 1) ? List.of(query) : List.of(query, name));
+            } else {
+                tokens.add(
+                        token.isParentheses()
+                                ? SqlToken.parentheses(inline(token.inner(), name, query, uses))
+                                : token);
+            }
+        }
+        return new Clause(tokens);
+    }
+
+    private boolean isQuery() {
+        return !Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE").contains(command);
+    }
+
+    private TableName target() {
+        return statement.tableAt(command.equals("UPDATE") ? 1 : 2);
+    }
+
+    /// The table of a plain `INSERT … VALUES`.
+    Set<String> tablesWrittenOnly() {
+        var queries = new ArrayList<SqlToken>();
+        statement.walk(token -> {
+            if (token.is("select") || token.is("conflict")) {
+                queries.add(token);
+            }
+        });
+        return command.equals("INSERT") && queries.isEmpty() ? Set.of(target().name()) : Set.of();
+    }
+
+    List<Field> describe() {
+        if (isQuery()) {
+            return session.h2().describe(query(false), parameters);
+        }
+        if (!statement.contains("returning")) {
+            return List.of();
+        }
+        var target = target();
+        var table = session.h2().table(target.schema(), target.name()).getSQL(0);
+        return session.h2().describe(returning(table), parameters);
+    }
+
+    private String query(boolean isExecuted) {
+        return new DriverMetadata(dialect)
+                .translate(statement)
+                .orElseGet(
+                        () -> dialect.translate(new RowLocks(dialect, isExecuted).take(statement)));
+    }
+
+    private String returning(String source) {
+        var list = dialect.translate(statement.from(statement.find("returning") + 1));
+        return "SELECT " + list + " FROM " + source + " " + Dialect.quoted(target().alias());
+    }
+
+    StatementResult execute() {
+        if (isQuery()) {
+            return session.h2().query(query(true), parameters);
+        }
+        session.checkWritable(command);
+        if (command.equals("TRUNCATE")) {
+            return truncate();
+        }
+        refuseUncastArrays();
+        var attempt =
+                repetition == null ? statement.slice(0, statement.find("returning")) : repetition;
+        if (repetition == null) {
+            repetition = new FrozenSubqueries(dialect).in(attempt);
+        }
+        var change = new RowLocks(dialect, true).take(attempt);
+        var rows = new ArrayList<Value[]>();
+        long count;
+        if (command.equals("INSERT") && change.contains("on", "conflict")) {
+            count =
+                    new Upsert(dialect, change, (sql, values) -> change(sql, values, rows))
+                            .execute();
+        } else {
+            var target = target();
+            boolean dropsAlias = command.equals("INSERT") && change.has(target.end() - 2, "as");
+            count =
+                    change(
+                            dialect.translate(
+                                    dropsAlias
+                                            ? change.replace(target.end() - 2, target.end())
+                                            : change),
+                            parameters,
+                            rows);
+        }
+        return new StatementResult(
+                describe(), rows, command + (command.equals("INSERT") ? " 0 " : " ") + count);
+    }
+
+    /// @param rows receives those of `RETURNING`
+    private long change(String sql, List<BoundValue> values, List<Value[]> rows) {
+        if (!statement.contains("returning")) {
+            return session.h2().update(sql, values);
+        }
+        var version = command.equals("DELETE") ? "OLD" : "FINAL";
+        var returned =
+                session.h2().query(returning(version + " TABLE (" + sql + ")"), values).rows();
+        rows.addAll(returned);
+        return returned.size();
+    }
+
+    /// H2 would store `'{a,b}'` as an array of one string.
+    private void refuseUncastArrays() {
+        var table = session.h2().table(target().schema(), target().name());
+        if (Arrays.stream(table.getColumns())
+                .anyMatch(it -> it.getType().getValueType() == Value.ARRAY)) {
+            refuseUncastArrays(statement);
+        }
+    }
+
+    private static void refuseUncastArrays(Clause clause) {
+        for (int i = 0; i < clause.size(); i++) {
+            var token = clause.get(i);
+            if (token.type() == SqlToken.Type.STRING
+                    && token.text().startsWith("{")
+                    && !clause.has(i + 1, "::")) {
+                throw SqlError.unsupported("array literals without a cast");
+            }
+            if (token.isParentheses()) {
+                refuseUncastArrays(token.inner());
+            }
+        }
+    }
+
+    /// As `DELETE`, because H2's `TRUNCATE` cannot be rolled back.
+    private StatementResult truncate() {
+        if (statement.contains("cascade")
+                || statement.contains("restart")
+                || statement.contains(",")) {
+            throw SqlError.unsupported("TRUNCATE with options or of several tables");
+        }
+        var table = statement.tableAt(statement.skip(1, "table"));
+        session.h2()
+                .update(
+                        "DELETE FROM " + session.h2().table(table.schema(), table.name()).getSQL(0),
+                        List.of());
+        return StatementResult.of("TRUNCATE TABLE");
+    }
+}

@@ -1,0 +1,246 @@
+package io.faultline.substitute.postgres;
+
+import io.faultline.substitute.postgres.SqlToken.Type;
+
+import org.h2.value.TypeInfo;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/// Translates expressions, types and queries from PostgreSQL's dialect into H2's.
+record Dialect(SqlSession session, List<BoundValue> parameters) {
+
+    /// H2 would reject other operators, or read them as something else.
+    private static final Set<String> SYMBOLS =
+            Set.of(", . + - * / % = < > <= >= <> != || ~ ~* !~ !~*".split(" "));
+
+    /// A type in H2's dialect.
+    ///
+    /// @param end the index of the first token after it
+    record TypeName(String sql, int end) {}
+
+    static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    static String cast(String expression, TypeInfo type) {
+        return "CAST(" + expression + " AS " + type.getSQL(0) + ")";
+    }
+
+    String translate(Clause clause) {
+        var out = new ArrayList<String>();
+        int at = 0;
+        while (at < clause.size()) {
+            at = next(clause, at, out);
+        }
+        return String.join(" ", out);
+    }
+
+    /// Translates what begins at an index, and returns the index after it.
+    private int next(Clause clause, int at, List<String> out) {
+        var token = clause.get(at);
+        if (token.type() == Type.WORD) {
+            return word(clause, at, out);
+        }
+        if (token.type() == Type.STRING
+                && token.text().startsWith("\\x")
+                && clause.has(at + 1, "::", "bytea")) {
+            out.add("X" + literal(token.text().substring(2)));
+            return at + 3;
+        }
+        if (token.is("::")) {
+            return postfixCast(clause, at, out);
+        }
+        if (token.type() == Type.STRING
+                && token.text().startsWith("{")
+                && clause.has(at + 1, "::")) {
+            var type = type(clause, at + 2);
+            if (type.sql().endsWith("ARRAY")) {
+                out.add("CAST(" + array(token.text()) + " AS " + type.sql() + ")");
+                return type.end();
+            }
+        }
+        out.add(
+                switch (token.type()) {
+                    case QUOTED -> quoted(token.text());
+                    case STRING -> literal(token.text());
+                    case PARAMETER -> parameter(Integer.parseInt(token.text()));
+                    case PARENTHESES -> "(" + translate(token.inner()) + ")";
+                    case BRACKETS -> "[" + translate(token.inner()) + "]";
+                    case SYMBOL -> symbol(token.text());
+                    default -> token.text();
+                });
+        return at + 1;
+    }
+
+    static String array(String text) {
+        return TextFormat.readArray(text, PgType.TEXT, null).getSQL(0);
+    }
+
+    private static String symbol(String text) {
+        return switch (text) {
+            case "~~" -> "LIKE";
+            case "~~*" -> "ILIKE";
+            case "!~~" -> "NOT LIKE";
+            case "!~~*" -> "NOT ILIKE";
+            default -> {
+                if (!SYMBOLS.contains(text)) {
+                    throw SqlError.unsupported("the operator " + text);
+                }
+                yield text;
+            }
+        };
+    }
+
+    private String parameter(int number) {
+        if (number < 1 || number > parameters.size()) {
+            throw new SqlError("42P02", "there is no parameter $" + number);
+        }
+        var type = parameters.get(number - 1).type();
+        return type.isEmpty() ? "?" + number : "CAST(?" + number + " AS " + type + ")";
+    }
+
+    private int word(Clause clause, int at, List<String> out) {
+        var word = clause.get(at).text();
+        var next = clause.get(at + 1);
+        if (clause.has(at, "pg_catalog", ".")) {
+            return at + 2;
+        }
+        boolean isCatalog = clause.has(at - 2, "pg_catalog", ".");
+        if (clause.has(at - 1, ".") && !isCatalog) {
+            out.add(quoted(word));
+            return at + 1;
+        }
+        if (word.startsWith("pg_") && !next.is(".") && !SqlFunctions.METHODS.containsKey(word)) {
+            var relation = new SystemCatalog(session).relation(word);
+            if (relation.isPresent()) {
+                int end = next.isParentheses() ? at + 2 : at + 1;
+                out.add(relation.get() + (clause.hasAlias(end) ? "" : " " + word));
+                return end;
+            }
+            if (isCatalog
+                    || next.isParentheses()
+                    || clause.has(at - 1, "from")
+                    || clause.has(at - 1, "join")) {
+                throw SqlError.unsupported(word);
+            }
+        }
+        if (next.isParentheses()) {
+            return call(word, next.inner(), at, out);
+        }
+        if (word.equals("interval")
+                && next.type() == Type.STRING
+                && !isIntervalField(clause.get(at + 2))) {
+            out.add(interval(literal(next.text())));
+            return at + 2;
+        }
+        out.add(
+                switch (word) {
+                    case "current_user", "session_user" ->
+                            SqlFunctions.qualified("session_role") + "()";
+                    case "current_timestamp" -> SqlFunctions.qualified("now") + "()";
+                    case "current_catalog" -> SqlFunctions.qualified("current_database") + "()";
+                    default -> word;
+                });
+        return at + 1;
+    }
+
+    private static boolean isIntervalField(SqlToken token) {
+        return List.of("year", "month", "day", "hour", "minute", "second").stream()
+                .anyMatch(token::is);
+    }
+
+    /// A word before parentheses, which is a function unless it is a keyword.
+    private int call(String word, Clause arguments, int at, List<String> out) {
+        if (word.equals("operator")) {
+            out.add(symbol(arguments.get(arguments.size() - 1).text()));
+        } else if (word.equals("cast")) {
+            int as = arguments.find("as");
+            var type = type(arguments, as + 1).sql();
+            var operand = translate(arguments.slice(0, as));
+            out.add(
+                    type.equals(PgType.INTERVAL.h2())
+                            ? interval(operand)
+                            : "CAST(" + operand + " AS " + type + ")");
+        } else if ((word.equals("any") || word.equals("all"))
+                && arguments.size() == 1
+                && arguments.get(0).type() == Type.STRING) {
+            out.add(word + "(" + array(arguments.get(0).text()) + ")");
+        } else if ((word.equals("nextval") || word.equals("currval"))
+                && arguments.get(0).type() == Type.STRING) {
+            var name = SqlLexer.statements(arguments.get(0).text()).getFirst().tableAt(0);
+            var schema = name.schema().isEmpty() ? "" : literal(name.schema()) + ", ";
+            out.add(word + "(" + schema + literal(name.name()) + ")");
+        } else if (SqlFunctions.METHODS.containsKey(word)) {
+            out.add(SqlFunctions.qualified(word) + "(" + translate(arguments) + ")");
+        } else {
+            out.add(word);
+            return at + 1;
+        }
+        return at + 2;
+    }
+
+    private int postfixCast(Clause clause, int at, List<String> out) {
+        var type = type(clause, at + 1);
+        if (type.sql().equals(PgType.INTERVAL.h2())) {
+            var operand = clause.get(at - 1);
+            if (operand.isName()
+                    || operand.isParentheses()
+                            && clause.get(at - 2).isName()
+                            && !clause.has(at - 2, "select")) {
+                throw SqlError.unsupported("::interval after a column or function");
+            }
+            out.add(interval(out.removeLast()));
+        } else if (!type.sql().equals("regclass") && !type.sql().equals("regproc")) {
+            out.add(":: " + type.sql());
+        }
+        return type.end();
+    }
+
+    private static String interval(String text) {
+        return SqlFunctions.qualified("to_interval") + "(" + text + ")";
+    }
+
+    /// Reads the type that begins at an index.
+    TypeName type(Clause clause, int start) {
+        int at = clause.skip(start, "pg_catalog", ".");
+        var name =
+                clause.get(at).type() == Type.QUOTED
+                        ? quoted(clause.get(at).text())
+                        : clause.get(at).text();
+        at++;
+        if (clause.has(at, "varying") || clause.has(at, "precision")) {
+            name = name + " " + clause.get(at++).text();
+        } else if (clause.has(at, ".")) {
+            name = name + "." + quoted(clause.get(at + 1).text());
+            at += 2;
+        }
+        var modifier =
+                clause.get(at).isParentheses()
+                        ? "(" + translate(clause.get(at++).inner()) + ")"
+                        : "";
+        boolean hasZone = clause.has(at, "with", "time", "zone") || name.equals("timestamptz");
+        at = clause.skip(clause.skip(at, "with", "time", "zone"), "without", "time", "zone");
+        var sql =
+                switch (name) {
+                    case "text", "json", "jsonb", "interval", "bytea" ->
+                            PgType.valueOf(name.toUpperCase(Locale.ROOT)).h2();
+                    case "timestamp", "timestamptz", "time" ->
+                            name.replace("tz", "")
+                                    + (modifier.isEmpty() ? "(6)" : modifier)
+                                    + (hasZone ? " WITH TIME ZONE" : "");
+                    case "smallserial", "serial2" -> "SMALLINT GENERATED BY DEFAULT AS IDENTITY";
+                    case "serial", "serial4" -> "INTEGER GENERATED BY DEFAULT AS IDENTITY";
+                    case "bigserial", "serial8" -> "BIGINT GENERATED BY DEFAULT AS IDENTITY";
+                    default -> name + modifier;
+                };
+        boolean isArray = clause.get(at).type() == Type.BRACKETS || clause.has(at, "array");
+        return isArray ? new TypeName(sql + " ARRAY", at + 1) : new TypeName(sql, at);
+    }
+}

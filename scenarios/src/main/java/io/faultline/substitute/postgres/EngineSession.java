@@ -1,0 +1,259 @@
+package io.faultline.substitute.postgres;
+
+import io.faultline.substitute.postgres.StatementResult.Field;
+
+import org.h2.command.Command;
+import org.h2.engine.IsolationLevel;
+import org.h2.engine.SessionLocal;
+import org.h2.message.DbException;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.db.MVPrimaryIndex;
+import org.h2.mvstore.db.MVTable;
+import org.h2.mvstore.tx.Transaction;
+import org.h2.result.ResultInterface;
+import org.h2.result.Row;
+import org.h2.result.SearchRow;
+import org.h2.schema.Sequence;
+import org.h2.table.Table;
+import org.h2.value.Value;
+import org.h2.value.VersionedValue;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A session of H2 that runs statements in H2's dialect, and fails instead of waiting for a lock.
+final class EngineSession {
+
+    /// H2 reads a lock timeout of zero as its default, so the field is set directly.
+    private static final VarHandle LOCK_TIMEOUT = lockTimeout();
+
+    private final H2Engine engine;
+    private final SessionLocal h2;
+
+    /// A position in the current transaction.
+    record Mark(long position) {}
+
+    EngineSession(H2Engine engine, SessionLocal h2) {
+        this.engine = engine;
+        this.h2 = h2;
+    }
+
+    private static VarHandle lockTimeout() {
+        try {
+            return MethodHandles.privateLookupIn(Transaction.class, MethodHandles.lookup())
+                    .findVarHandle(Transaction.class, "timeoutMillis", int.class);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    H2Engine engine() {
+        return engine;
+    }
+
+    SessionLocal h2() {
+        return h2;
+    }
+
+    StatementResult query(String sql, List<BoundValue> parameters) {
+        return run(
+                sql,
+                parameters,
+                command -> {
+                    try (var result = command.query(0)) {
+                        var rows = new ArrayList<Value[]>();
+                        while (result.next()) {
+                            rows.add(result.currentRow());
+                        }
+                        return new StatementResult(fields(result), rows, "SELECT " + rows.size());
+                    }
+                });
+    }
+
+    /// @return the number of affected rows
+    long update(String sql, List<BoundValue> parameters) {
+        return run(sql, parameters, command -> command.update(null).getUpdateCount());
+    }
+
+    List<Field> describe(String sql, List<BoundValue> parameters) {
+        return run(sql, parameters, command -> fields(command.queryMeta()));
+    }
+
+    private static List<Field> fields(ResultInterface result) {
+        var fields = new ArrayList<Field>();
+        for (int i = 0; i < result.getVisibleColumnCount(); i++) {
+            fields.add(new Field(result.getAlias(i), result.getColumnType(i)));
+        }
+        return fields;
+    }
+
+    /// Bypasses `Command.executeUpdate`, which spins while a unique key is locked.
+    private <T> T run(String sql, List<BoundValue> parameters, Function<Command, T> action) {
+        engine.provideFunctions(sql);
+        var outer = h2.setThreadLocalSession();
+        try (var command = h2.prepareLocal(sql)) {
+            var places = command.getParameters();
+            if (places.size() > parameters.size()) {
+                throw new SqlError("42P02", "there is no parameter $" + places.size());
+            }
+            for (int i = 0; i < places.size(); i++) {
+                places.get(i).setValue(parameters.get(i).as(places.get(i).getType()), true);
+            }
+            h2.startStatementWithinTransaction(command);
+            LOCK_TIMEOUT.set(h2.getTransaction(), 0);
+            try {
+                return action.apply(command);
+            } finally {
+                h2.endStatement();
+            }
+        } catch (DbException e) {
+            throw EngineErrors.translate(e, engine, sql);
+        } finally {
+            h2.resetThreadLocalSession(outer);
+        }
+    }
+
+    /// Runs DDL, which H2 commits at once.
+    ///
+    /// @return its redo entry; empty if it changed nothing
+    Optional<byte[]> define(String sql) {
+        engine.provideFunctions(sql);
+        long version = h2.getDatabase().getModificationMetaId();
+        runDefinition(sql);
+        return version == h2.getDatabase().getModificationMetaId()
+                ? Optional.empty()
+                : Optional.of(
+                        RedoEntries.definition(
+                                h2.getCurrentSchemaName(), sql, engine.schemaChanged()));
+    }
+
+    void runDefinition(String sql) {
+        try (var command = h2.prepareLocal(sql)) {
+            command.executeUpdate(null);
+        } catch (DbException e) {
+            throw EngineErrors.translate(e, engine, sql);
+        }
+    }
+
+    /// Begins a transaction, with a snapshot for each statement or one for all.
+    void begin(boolean keepsSnapshot) {
+        h2.setIsolationLevel(
+                keepsSnapshot ? IsolationLevel.SNAPSHOT : IsolationLevel.READ_COMMITTED);
+    }
+
+    void commit() {
+        h2.commit(false);
+    }
+
+    void rollback() {
+        h2.rollback();
+    }
+
+    void close() {
+        h2.close();
+    }
+
+    /// Whether its transaction has changed or locked rows.
+    boolean holdsLocks() {
+        return h2.containsUncommitted();
+    }
+
+    boolean hasTransaction(int id) {
+        return holdsLocks() && h2.getTransaction().getId() == id;
+    }
+
+    Mark mark() {
+        return new Mark(h2.getTransaction().setSavepoint());
+    }
+
+    void rollbackTo(Mark mark) {
+        if (h2.getTransaction().setSavepoint() > mark.position()) {
+            h2.getTransaction().rollbackToSavepoint(mark.position());
+        }
+    }
+
+    /// The rows that differ from what they were at a mark.
+    List<RowChange> changesSince(Mark mark) {
+        var changes = new LinkedHashMap<Map.Entry<String, Object>, RowChange>();
+        // H2's undo log runs from the newest change to the oldest.
+        h2.getTransaction()
+                .getChanges(mark.position())
+                .forEachRemaining(change -> {
+                    for (var table : engine.tables()) {
+                        if (table instanceof MVTable stored
+                                && stored.getMapName().equals(change.mapName)) {
+                            var now = rowsOf(table).get(change.key);
+                            changes.put(
+                                    Map.entry(change.mapName, change.key),
+                                    new RowChange(
+                                            table,
+                                            (Long) change.key,
+                                            (SearchRow) change.value,
+                                            now == null ? null : now.getCurrentValue()));
+                        }
+                    }
+                });
+        return changes.values().stream().filter(it -> !isSame(it.before(), it.after())).toList();
+    }
+
+    private static boolean isSame(SearchRow before, SearchRow after) {
+        return before instanceof Row one && after instanceof Row other
+                ? Arrays.equals(one.getValueList(), other.getValueList())
+                : before == after;
+    }
+
+    static MVMap<Long, VersionedValue<SearchRow>> rowsOf(Table table) {
+        return ((MVPrimaryIndex) table.getScanIndex(null)).getMVMap();
+    }
+
+    /// @param schema empty for the search path
+    Table table(String schema, String name) {
+        return findTable(schema, name)
+                .orElseThrow(
+                        () -> new SqlError("42P01", "relation \"" + name + "\" does not exist"));
+    }
+
+    Optional<Table> findTable(String schema, String name) {
+        return schemasFor(schema).stream()
+                .flatMap(it ->
+                        engine.tables().stream()
+                                .filter(table ->
+                                        table.getName().equals(name)
+                                                && table.getSchema().getName().equals(it)))
+                .findFirst();
+    }
+
+    Optional<Sequence> sequence(String schema, String name) {
+        return schemasFor(schema).stream()
+                .flatMap(it ->
+                        engine.sequences().stream()
+                                .filter(sequence ->
+                                        sequence.getName().equals(name)
+                                                && sequence.getSchema().getName().equals(it)))
+                .findFirst();
+    }
+
+    private List<String> schemasFor(String schema) {
+        return schema.isEmpty() ? List.of(h2.getSchemaSearchPath()) : List.of(schema);
+    }
+
+    /// Applies `search_path`, without the schemas that do not exist.
+    void searchIn(List<String> schemas) {
+        var existing =
+                schemas.stream()
+                        .filter(it -> h2.getDatabase().findSchema(it) != null)
+                        .toArray(String[]::new);
+        var path = existing.length == 0 ? new String[] {"public"} : existing;
+        if (!Arrays.equals(path, h2.getSchemaSearchPath())) {
+            h2.setCurrentSchemaName(path[0]);
+            h2.setSchemaSearchPath(path);
+        }
+    }
+}

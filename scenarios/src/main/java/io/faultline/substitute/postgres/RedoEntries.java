@@ -1,0 +1,153 @@
+package io.faultline.substitute.postgres;
+
+import org.h2.mvstore.WriteBuffer;
+import org.h2.mvstore.db.ValueDataType;
+import org.h2.result.Row;
+import org.h2.schema.Sequence;
+import org.h2.table.Table;
+import org.h2.value.Value;
+import org.h2.value.ValueBigint;
+import org.h2.value.ValueVarchar;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Encodes and replays the contents of the redo log. Rows are logged by value, so that replay does
+/// not depend on clocks, randomness or the order of concurrent statements.
+final class RedoEntries {
+
+    private static final int DEFINITION = 0;
+    private static final int ROWS = 1;
+    private static final int CLEAR = 2;
+    private static final int SEQUENCE = 3;
+
+    private RedoEntries() {}
+
+    /// A DDL statement, and the rows of the tables that it created or rewrote.
+    static byte[] definition(String schema, String sql, List<Table> rewritten) {
+        var out = new WriteBuffer(1024);
+        write(out, DEFINITION, ValueVarchar.get(schema), ValueVarchar.get(sql));
+        var changes = new ArrayList<RowChange>();
+        for (var table : rewritten) {
+            write(
+                    out,
+                    CLEAR,
+                    ValueVarchar.get(table.getSchema().getName()),
+                    ValueVarchar.get(table.getName()));
+            EngineSession.rowsOf(table)
+                    .forEach((key, row) ->
+                            changes.add(new RowChange(table, key, null, row.getCurrentValue())));
+        }
+        return bytes(out.put(rows(changes)));
+    }
+
+    static byte[] rows(List<RowChange> changes) {
+        var out = new WriteBuffer(1024);
+        write(out, ROWS, ValueBigint.get(changes.size()));
+        for (var change : changes) {
+            var table = change.table();
+            write(
+                    out,
+                    ValueVarchar.get(table.getSchema().getName()),
+                    ValueVarchar.get(table.getName()),
+                    ValueBigint.get(change.key()),
+                    ValueBigint.get(change.after() == null ? 0 : 1));
+            for (int i = 0; change.after() != null && i < table.getColumns().length; i++) {
+                var value = change.after().getValue(i);
+                write(
+                        out,
+                        value.getValueType() == Value.ENUM
+                                ? ValueVarchar.get(value.getString())
+                                : value);
+            }
+        }
+        return bytes(out);
+    }
+
+    static byte[] sequences(Map<Sequence, Long> next) {
+        var out = new WriteBuffer(1024);
+        next.forEach((sequence, value) ->
+                write(
+                        out,
+                        SEQUENCE,
+                        ValueVarchar.get(sequence.getSchema().getName()),
+                        ValueVarchar.get(sequence.getName()),
+                        ValueBigint.get(value)));
+        return bytes(out);
+    }
+
+    private static void write(WriteBuffer out, int kind, Value... values) {
+        write(out.put((byte) kind), values);
+    }
+
+    private static void write(WriteBuffer out, Value... values) {
+        var format = new ValueDataType();
+        for (var value : values) {
+            format.write(out, value);
+        }
+    }
+
+    private static byte[] bytes(WriteBuffer out) {
+        var bytes = new byte[out.position()];
+        out.getBuffer().get(0, bytes);
+        return bytes;
+    }
+
+    /// Applies the record of one transaction.
+    static void replay(ByteBuffer in, EngineSession session) {
+        var format = new ValueDataType(session.h2(), null, null, null);
+        while (in.hasRemaining()) {
+            int kind = in.get();
+            if (kind == ROWS) {
+                replayRows(in, format, session);
+            } else {
+                var schema = format.read(in).getString();
+                var text = format.read(in).getString();
+                if (kind == DEFINITION) {
+                    session.h2().setCurrentSchemaName(schema);
+                    session.define(text);
+                } else if (kind == CLEAR) {
+                    var table = session.table(schema, text);
+                    List.copyOf(EngineSession.rowsOf(table).keyList())
+                            .forEach(key -> remove(table, key, session));
+                } else {
+                    long next = format.read(in).getLong();
+                    // It is missing if the transaction that created it had not committed yet.
+                    session.sequence(schema, text)
+                            .ifPresent(it -> it.modify(next, null, null, null, null, null, null));
+                }
+            }
+            session.commit();
+        }
+    }
+
+    /// All old versions go first, because a statement may exchange unique values between rows.
+    private static void replayRows(ByteBuffer in, ValueDataType format, EngineSession session) {
+        var additions = new ArrayList<RowChange>();
+        for (long left = format.read(in).getLong(); left > 0; left--) {
+            var table = session.table(format.read(in).getString(), format.read(in).getString());
+            long key = format.read(in).getLong();
+            remove(table, key, session);
+            if (format.read(in).getLong() != 0) {
+                var row = table.getTemplateRow();
+                row.setKey(key);
+                for (var column : table.getColumns()) {
+                    row.setValue(
+                            column.getColumnId(), column.convert(session.h2(), format.read(in)));
+                }
+                additions.add(new RowChange(table, key, null, row));
+            }
+        }
+        additions.forEach(it -> it.table().addRow(session.h2(), (Row) it.after()));
+    }
+
+    private static void remove(Table table, long key, EngineSession session) {
+        var stored = EngineSession.rowsOf(table).get(key);
+        if (stored != null && stored.getCurrentValue() instanceof Row row) {
+            row.setKey(key);
+            table.removeRow(session.h2(), row);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.faultline.substitute.postgres;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/// The only durable state of a database: one record for each committed transaction, as length,
+/// checksum and content.
+final class RedoLog {
+
+    private static final int HEADER = 8;
+
+    private final Path path;
+    private FileChannel file;
+
+    /// Where the last record ends that is known to be on the disk.
+    private long length = Long.MAX_VALUE;
+
+    RedoLog(Path path) {
+        this.path = path;
+    }
+
+    /// Reads the intact records, and discards a torn one at the end. After a `kill` the last record
+    /// may be only in the page cache, so it is synced before anyone can see it.
+    List<ByteBuffer> recover() throws IOException {
+        if (file == null) {
+            Files.createDirectories(path.getParent());
+            file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        }
+        var content = ByteBuffer.wrap(Files.readAllBytes(path));
+        content.limit((int) Math.min(length, content.limit()));
+        var records = new ArrayList<ByteBuffer>();
+        int end = 0;
+        while (content.limit() - end > HEADER) {
+            int size = content.getInt(end);
+            if (size <= 0
+                    || size > content.limit() - end - HEADER
+                    || content.getInt(end + 4) != checksum(content.slice(end + HEADER, size))) {
+                break;
+            }
+            records.add(content.slice(end + HEADER, size));
+            end += HEADER + size;
+        }
+        file.truncate(end);
+        file.force(true);
+        try (var directory = FileChannel.open(path.getParent())) {
+            directory.force(true);
+        }
+        length = end;
+        return records;
+    }
+
+    /// Returns once the record is on the disk.
+    void append(byte[] record) throws IOException {
+        var frame = ByteBuffer.allocate(HEADER + record.length);
+        frame.putInt(record.length).putInt(checksum(ByteBuffer.wrap(record))).put(record).flip();
+        while (frame.hasRemaining()) {
+            file.write(frame, length + frame.position());
+        }
+        file.force(false);
+        length += frame.limit();
+    }
+
+    private static int checksum(ByteBuffer bytes) {
+        var crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,11 @@
+package io.faultline.substitute.postgres;
+
+import org.h2.result.SearchRow;
+import org.h2.table.Table;
+
+/// The effect of one statement on one row.
+///
+/// @param key H2's identifier of the row
+/// @param before null if the row was inserted
+/// @param after null if the row was deleted
+record RowChange(Table table, long key, SearchRow before, SearchRow after) {}

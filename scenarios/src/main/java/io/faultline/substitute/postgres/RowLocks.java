@@ -1,0 +1,161 @@
+package io.faultline.substitute.postgres;
+
+import io.faultline.substitute.postgres.Clause.TableName;
+
+import org.h2.value.Value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+
+/// Takes the locks of `FOR UPDATE`. H2's own would lock every matching row before it applies `ORDER
+/// BY` and `LIMIT`, so that competing consumers of a queue table would never work in parallel.
+///
+/// @param isExecuted false if the statement is only described
+record RowLocks(Dialect dialect, boolean isExecuted) {
+
+    private static final String[] TAIL = {"order", "limit", "offset", "fetch"};
+
+    /// Locks the rows of all locking queries in a statement, and returns it without their clauses.
+    Clause take(Clause statement) {
+        var tokens = new ArrayList<SqlToken>();
+        for (var token : statement.tokens()) {
+            tokens.add(token.isParentheses() ? SqlToken.parentheses(take(token.inner())) : token);
+        }
+        var query = new Clause(tokens);
+        if (query.contains("for", "share") || query.contains("for", "key", "share")) {
+            throw SqlError.unsupported("shared row locks");
+        }
+        int start = Math.min(query.find("for", "update"), query.find("for", "no", "key", "update"));
+        if (start == query.size()) {
+            return query;
+        }
+        int end = start + query.from(start).findAny("limit", "offset", "fetch");
+        var plain = query.replace(start, end);
+        return isExecuted ? lock(plain, query.slice(start, end)) : plain;
+    }
+
+    private Clause lock(Clause query, Clause locking) {
+        dialect.session().checkWritable("SELECT FOR UPDATE");
+        var targets = targets(query, locking);
+        if (targets.isEmpty()) {
+            return query;
+        }
+        boolean skips = locking.contains("skip", "locked");
+        var ids = new StringJoiner(", ");
+        targets.forEach(target -> ids.add(Dialect.quoted(target.alias()) + "._ROWID_"));
+        int from = query.find("from");
+        var all = skips ? query.slice(0, query.findAny("limit", "offset", "fetch")) : query;
+        var candidates =
+                dialect.session()
+                        .h2()
+                        .query(
+                                dialect.translate(
+                                        all.replace(from, from, SqlToken.translated(", " + ids))),
+                                dialect.parameters());
+        long wanted = skips ? limit(query) : Long.MAX_VALUE;
+        int width = candidates.columns().size();
+        var locked = new ArrayList<String>();
+        for (var row : candidates.rows()) {
+            var keys = List.of(row).subList(width - targets.size(), width);
+            if (locked.size() < wanted && lockAll(targets, keys, locking)) {
+                var tuple = new StringJoiner(", ", "(", ")");
+                keys.forEach(key -> tuple.add(key.getSQL(0)));
+                locked.add(tuple.toString());
+            }
+        }
+        return skips
+                ? restricted(
+                        query,
+                        locked.isEmpty()
+                                ? "FALSE"
+                                : "(" + ids + ") IN (" + String.join(", ", locked) + ")")
+                : query;
+    }
+
+    private List<TableName> targets(Clause query, Clause locking) {
+        var from =
+                query.slice(query.find("from"), Math.min(query.find("where"), query.findAny(TAIL)));
+        var named =
+                locking.slice(locking.find("of") + 1, locking.findAny("nowait", "skip")).split(",");
+        var targets = new ArrayList<TableName>();
+        for (int i = 0; i < from.size(); i++) {
+            if (from.has(i, "from") || from.has(i, "join") || from.has(i, ",")) {
+                var table = from.tableAt(i + 1);
+                if (named.isEmpty()
+                        || named.stream().anyMatch(it -> it.get(0).text().equals(table.alias()))) {
+                    if (from.get(i + 1).isParentheses()
+                            || query.has(0, "with")
+                            || query.has(1, "distinct")) {
+                        throw SqlError.unsupported("FOR UPDATE of subqueries");
+                    }
+                    targets.add(table);
+                }
+            }
+        }
+        return targets;
+    }
+
+    /// @return false if a row is locked already and is to be skipped
+    private boolean lockAll(List<TableName> targets, List<Value> keys, Clause locking) {
+        var h2 = dialect.session().h2();
+        try {
+            for (int i = 0; i < keys.size(); i++) {
+                var table = h2.table(targets.get(i).schema(), targets.get(i).name());
+                h2.query(
+                        "SELECT 1 FROM " + table.getSQL(0) + " WHERE _ROWID_ = ?1 FOR UPDATE",
+                        List.of(new BoundValue(keys.get(i), "")));
+            }
+            return true;
+        } catch (Blocked blocked) {
+            if (locking.contains("nowait")) {
+                throw new SqlError(
+                        "55P03",
+                        "could not obtain lock on row in relation \""
+                                + targets.getFirst().name()
+                                + '"');
+            }
+            if (locking.contains("skip", "locked")) {
+                return false;
+            }
+            throw blocked;
+        }
+    }
+
+    /// How many rows the query reads, including those that `OFFSET` discards.
+    private long limit(Clause query) {
+        int limit = Math.min(query.find("limit") + 1, query.find("fetch") + 2);
+        if (limit >= query.size() || query.has(limit, "all")) {
+            return Long.MAX_VALUE;
+        }
+        long offset = query.contains("offset") ? evaluate(query.from(query.find("offset") + 1)) : 0;
+        return offset
+                + (query.has(limit, "row") || query.has(limit, "rows")
+                        ? 1
+                        : evaluate(query.from(limit)));
+    }
+
+    private long evaluate(Clause rest) {
+        var count =
+                dialect.translate(
+                        rest.slice(0, rest.findAny("limit", "offset", "fetch", "row", "rows")));
+        return dialect.session()
+                .h2()
+                .query("SELECT " + count, dialect.parameters())
+                .rows()
+                .getFirst()[0]
+                .getLong();
+    }
+
+    private static Clause restricted(Clause query, String condition) {
+        int tail = query.findAny(TAIL);
+        int where = query.find("where");
+        return where > tail || where == query.size()
+                ? query.replace(tail, tail, SqlToken.translated("WHERE " + condition))
+                : query.replace(
+                        where + 1,
+                        tail,
+                        SqlToken.parentheses(query.slice(where + 1, tail)),
+                        SqlToken.translated("AND " + condition));
+    }
+}

@@ -1,0 +1,163 @@
+package io.faultline.substitute.postgres;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The run-time parameters of a session. A setting that would have no effect here is refused.
+final class SessionSettings {
+
+    static final String VERSION = "18.0";
+    static final String ISOLATION = "transaction_isolation";
+    static final String READ_ONLY = "transaction_read_only";
+
+    private static final Map<String, String> CHANGEABLE =
+            Map.ofEntries(
+                    Map.entry("application_name", ""),
+                    Map.entry("client_min_messages", "notice"),
+                    Map.entry("default_transaction_isolation", "read committed"),
+                    Map.entry("default_transaction_read_only", "off"),
+                    Map.entry("extra_float_digits", "1"),
+                    Map.entry("idle_in_transaction_session_timeout", "0"),
+                    Map.entry("lock_timeout", "0"),
+                    Map.entry("role", "none"),
+                    Map.entry("search_path", "\"$user\", public"),
+                    Map.entry("statement_timeout", "0"),
+                    Map.entry("timezone", "UTC"));
+
+    private static final Map<String, String> FIXED =
+            Map.of(
+                    "client_encoding", "UTF8",
+                    "datestyle", "ISO, MDY",
+                    "integer_datetimes", "on",
+                    "intervalstyle", "postgres",
+                    "max_connections", Integer.toString(PostgresServer.MAX_CONNECTIONS),
+                    "server_encoding", "UTF8",
+                    "server_version", VERSION,
+                    "server_version_num", "180000",
+                    "standard_conforming_strings", "on",
+                    "synchronous_commit", "on");
+
+    private final Map<String, String> initial = new HashMap<>(CHANGEABLE);
+    private final Map<String, String> committed = new HashMap<>();
+    private final Map<String, String> pending = new HashMap<>();
+    private final Map<String, String> local = new HashMap<>();
+
+    /// Makes the current values those to which `RESET` returns.
+    void keepAsInitial() {
+        initial.putAll(pending);
+        pending.clear();
+    }
+
+    /// @param value null for the default
+    /// @param isLocal whether it lasts only until the end of the transaction
+    void set(String parameter, String value, boolean isLocal) {
+        var name = parameter.toLowerCase(Locale.ROOT);
+        var text = value == null ? initial.getOrDefault(name, "") : value;
+        if (name.equals(ISOLATION) || name.equals(READ_ONLY)) {
+            local.put(name, text.toLowerCase(Locale.ROOT));
+        } else if (CHANGEABLE.containsKey(name) || name.contains(".")) {
+            if (name.endsWith("_timeout")) {
+                duration(text);
+            } else if (name.equals("timezone")) {
+                zone(text);
+            }
+            local.remove(name);
+            (isLocal ? local : pending)
+                    .put(name, name.startsWith("default_") ? text.toLowerCase(Locale.ROOT) : text);
+        } else if (!FIXED.containsKey(name)
+                || !FIXED.get(name)
+                        .regionMatches(
+                                true,
+                                0,
+                                text.replace("-", ""),
+                                0,
+                                text.replace("-", "").length())) {
+            throw SqlError.unsupported("the setting " + name + " = " + text);
+        }
+    }
+
+    void resetAll() {
+        all().keySet().stream()
+                .filter(it -> CHANGEABLE.containsKey(it) || it.contains("."))
+                .forEach(name -> set(name, null, false));
+    }
+
+    void endTransaction(boolean isCommitted) {
+        if (isCommitted) {
+            committed.putAll(pending);
+        }
+        pending.clear();
+        local.clear();
+    }
+
+    String show(String parameter) {
+        var name = parameter.toLowerCase(Locale.ROOT);
+        for (var values : List.of(local, pending, committed, initial, FIXED)) {
+            if (values.containsKey(name)) {
+                return values.get(name);
+            }
+        }
+        if (name.equals(ISOLATION) || name.equals(READ_ONLY)) {
+            return show("default_" + name);
+        }
+        throw name.contains(".")
+                ? new SqlError("42704", "unrecognized configuration parameter \"" + name + '"')
+                : SqlError.unsupported("the setting " + name);
+    }
+
+    SortedMap<String, String> all() {
+        var all = new TreeMap<>(FIXED);
+        List.of(initial, committed, pending, local).forEach(all::putAll);
+        return all;
+    }
+
+    boolean isReadOnly() {
+        return Set.of("on", "true", "yes", "1").contains(show(READ_ONLY));
+    }
+
+    /// Zero if there is none.
+    Duration timeout(String name) {
+        return duration(show(name));
+    }
+
+    private static Duration duration(String text) {
+        return text.equals("0")
+                ? Duration.ZERO
+                : TextFormat.duration(
+                        text.chars().allMatch(Character::isDigit) ? text + "ms" : text);
+    }
+
+    ZoneId zone() {
+        return zone(show("timezone"));
+    }
+
+    /// The sign of `GMT+1` is that of POSIX, the opposite of Java's.
+    private static ZoneId zone(String name) {
+        try {
+            if (name.startsWith("GMT+") || name.startsWith("GMT-")) {
+                return ZoneId.of((name.charAt(3) == '+' ? "GMT-" : "GMT+") + name.substring(4));
+            }
+            return ZoneId.of(name.equalsIgnoreCase("utc") ? "UTC" : name);
+        } catch (DateTimeException _) {
+            throw SqlError.unsupported("the time zone " + name);
+        }
+    }
+
+    List<String> searchPath(String user) {
+        var schemas = new ArrayList<String>();
+        for (var names : SqlLexer.statements(show("search_path"))) {
+            names.split(",")
+                    .forEach(name -> schemas.add(name.get(0).text().replace("$user", user)));
+        }
+        return schemas;
+    }
+}

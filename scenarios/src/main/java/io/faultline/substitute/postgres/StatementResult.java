@@ -1,0 +1,23 @@
+package io.faultline.substitute.postgres;
+
+import org.h2.value.TypeInfo;
+import org.h2.value.Value;
+
+import java.util.List;
+
+/// The result of a statement.
+///
+/// @param columns empty if the statement returns no rows
+/// @param tag the command tag, such as `UPDATE 3`
+record StatementResult(List<Field> columns, List<Value[]> rows, String tag) {
+
+    record Field(String name, TypeInfo type) {}
+
+    static StatementResult of(String tag) {
+        return new StatementResult(List.of(), List.of(), tag);
+    }
+
+    StatementResult tagged(String other) {
+        return new StatementResult(columns, rows, other);
+    }
+}

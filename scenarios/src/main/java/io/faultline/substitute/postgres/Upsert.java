@@ -1,0 +1,268 @@
+package io.faultline.substitute.postgres;
+
+import io.faultline.substitute.postgres.Clause.TableName;
+
+import org.h2.constraint.ConstraintUnique;
+import org.h2.message.DbException;
+import org.h2.result.Row;
+import org.h2.table.Column;
+import org.h2.table.Table;
+import org.h2.value.Value;
+import org.h2.value.ValueNull;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.ToLongBiFunction;
+
+/// Executes `INSERT … ON CONFLICT` row by row. If another transaction has inserted the key and not
+/// yet ended, the insert is blocked, and the repeated statement sees the outcome.
+final class Upsert {
+
+    private final Dialect dialect;
+    private final EngineSession h2;
+    private final TableName name;
+    private final Table table;
+    private final Clause insert;
+    private final Clause conflict;
+    private final ToLongBiFunction<String, List<BoundValue>> change;
+
+    /// @param statement without `RETURNING`
+    /// @param change runs an `INSERT` or `UPDATE`, and returns the number of rows
+    Upsert(Dialect dialect, Clause statement, ToLongBiFunction<String, List<BoundValue>> change) {
+        this.dialect = dialect;
+        this.change = change;
+        h2 = dialect.session().h2();
+        name = statement.tableAt(2);
+        table = h2.table(name.schema(), name.name());
+        insert = statement.slice(name.end(), statement.find("on", "conflict"));
+        conflict = statement.from(statement.find("on", "conflict") + 2);
+    }
+
+    long execute() {
+        var arbiters = arbiters();
+        boolean updates = conflict.contains("do", "update");
+        var affected = new HashSet<List<Value>>();
+        long count = 0;
+        for (var row : proposedRows()) {
+            // The row's values follow the statement's own parameters.
+            var values = new ArrayList<>(dialect.parameters());
+            Arrays.stream(row.getValueList())
+                    .forEach(value -> values.add(new BoundValue(value, "")));
+            if (updates) {
+                var key =
+                        arbiters.getFirst().stream()
+                                .map(it -> row.getValue(it.getColumnId()))
+                                .toList();
+                if (!key.contains(ValueNull.INSTANCE) && !affected.add(key)) {
+                    throw new SqlError(
+                            "21000",
+                            "ON CONFLICT DO UPDATE command cannot affect row a second time");
+                }
+            }
+            if (arbiters.stream().noneMatch(columns -> exists(columns, values))) {
+                count += insert(values);
+            } else if (updates) {
+                count += update(arbiters.getFirst(), values);
+            }
+        }
+        return count;
+    }
+
+    /// The unique keys on which a conflict is handled.
+    private List<List<Column>> arbiters() {
+        var keys = new ArrayList<List<Column>>();
+        for (var constraint : table.getConstraints()) {
+            if (constraint instanceof ConstraintUnique unique && unique.getTable() == table) {
+                keys.add(Arrays.stream(unique.getColumns()).map(it -> it.column).toList());
+                if (conflict.has(0, "on", "constraint")
+                        && conflict.get(2).text().equals(unique.getName())) {
+                    return List.of(keys.getLast());
+                }
+            }
+        }
+        if (conflict.has(0, "on", "constraint")) {
+            throw new SqlError(
+                    "42704", "constraint \"" + conflict.get(2).text() + "\" does not exist");
+        }
+        for (var index : table.getIndexes()) {
+            var columns =
+                    List.of(index.getColumns())
+                            .subList(
+                                    0,
+                                    Math.min(
+                                            index.getColumns().length,
+                                            index.getUniqueColumnCount()));
+            if (index.getIndexType().isUnique()
+                    && !index.getIndexType().isScan()
+                    && !keys.contains(columns)) {
+                keys.add(columns);
+            }
+        }
+        if (conflict.has(0, "do", "nothing")) {
+            return keys;
+        }
+        if (!conflict.get(0).isParentheses() || !conflict.has(1, "do")) {
+            throw SqlError.unsupported("this conflict target");
+        }
+        var target = Set.copyOf(columns(conflict.get(0).inner()));
+        return List.of(
+                keys.stream()
+                        .filter(key -> Set.copyOf(key).equals(target))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new SqlError(
+                                        "42P10",
+                                        "there is no unique or exclusion constraint matching the ON"
+                                                + " CONFLICT specification")));
+    }
+
+    private List<Column> columns(Clause names) {
+        var columns = new ArrayList<Column>();
+        for (var each : names.split(",")) {
+            if (each.size() > 1) {
+                throw SqlError.unsupported("expressions as conflict targets");
+            }
+            var column = table.findColumn(each.get(0).text());
+            if (column == null) {
+                throw new SqlError("42703", "column \"" + each.get(0).text() + "\" does not exist");
+            }
+            columns.add(column);
+        }
+        return columns;
+    }
+
+    /// The rows to insert, with their defaults. As in PostgreSQL, a conflict uses up a serial.
+    private List<Row> proposedRows() {
+        boolean hasList = insert.get(0).isParentheses() && !insert.get(0).inner().has(0, "select");
+        var columns = hasList ? columns(insert.get(0).inner()) : List.of(table.getColumns());
+        var source = insert.from(hasList ? 1 : 0);
+        var rows = new ArrayList<Row>();
+        if (source.has(0, "values")) {
+            for (var tuple : source.from(1).split(",")) {
+                var expressions = tuple.get(0).inner().split(",");
+                var given = new ArrayList<Column>();
+                var list = new StringJoiner(", ", "SELECT ", "");
+                for (int i = 0; i < expressions.size(); i++) {
+                    if (!expressions.get(i).has(0, "default")) {
+                        given.add(columns.get(i));
+                        list.add(dialect.translate(expressions.get(i)));
+                    }
+                }
+                rows.add(
+                        complete(
+                                given,
+                                h2.query(list.toString(), dialect.parameters()).rows().getFirst()));
+            }
+        } else {
+            h2.query(dialect.translate(source), dialect.parameters())
+                    .rows()
+                    .forEach(values -> rows.add(complete(columns, values)));
+        }
+        return rows;
+    }
+
+    private Row complete(List<Column> columns, Value[] values) {
+        var row = table.getTemplateRow();
+        try {
+            for (int i = 0; i < values.length; i++) {
+                row.setValue(
+                        columns.get(i).getColumnId(),
+                        new BoundValue(values[i], "").as(columns.get(i).getType()));
+            }
+            table.convertInsertRow(h2.h2(), row, null);
+            return row;
+        } catch (DbException e) {
+            throw EngineErrors.translate(e, h2.engine(), "");
+        }
+    }
+
+    private String proposed(Column column) {
+        return Dialect.cast(
+                "?" + (dialect.parameters().size() + column.getColumnId() + 1), column.getType());
+    }
+
+    private String matching(List<Column> key) {
+        var condition = new StringJoiner(" AND ", " WHERE ", "");
+        key.forEach(column ->
+                condition.add(Dialect.quoted(column.getName()) + " = " + proposed(column)));
+        return condition.toString();
+    }
+
+    private boolean exists(List<Column> key, List<BoundValue> values) {
+        return !h2.query("SELECT 1 FROM " + table.getSQL(0) + matching(key), values)
+                .rows()
+                .isEmpty();
+    }
+
+    private long insert(List<BoundValue> values) {
+        var names = new StringJoiner(", ", " (", ")");
+        var row = new StringJoiner(", ", " (", ")");
+        for (var column : table.getColumns()) {
+            if (!column.isGenerated()) {
+                names.add(Dialect.quoted(column.getName()));
+                row.add(proposed(column));
+            }
+        }
+        try {
+            return change.applyAsLong(
+                    "INSERT INTO "
+                            + table.getSQL(0)
+                            + names
+                            + " OVERRIDING SYSTEM VALUE VALUES"
+                            + row,
+                    values);
+        } catch (SqlError e) {
+            boolean isBeyondSnapshot =
+                    e.state().equals("23505")
+                            && dialect.session()
+                                    .transaction()
+                                    .missesChangesTo(Set.of(table.getName()));
+            throw isBeyondSnapshot ? SqlError.serializationFailure("concurrent update") : e;
+        }
+    }
+
+    private long update(List<Column> key, List<BoundValue> values) {
+        var action = withProposed(conflict.from(conflict.find("do", "update") + 2));
+        int where = action.find("where");
+        var condition =
+                where < action.size()
+                        ? " AND (" + dialect.translate(action.from(where + 1)) + ")"
+                        : "";
+        return change.applyAsLong(
+                "UPDATE "
+                        + table.getSQL(0)
+                        + " "
+                        + Dialect.quoted(name.alias())
+                        + " "
+                        + dialect.translate(action.slice(0, where))
+                        + matching(key)
+                        + condition,
+                values);
+    }
+
+    /// Replaces the references to `excluded`.
+    private Clause withProposed(Clause clause) {
+        var tokens = new ArrayList<SqlToken>();
+        int at = 0;
+        while (at < clause.size()) {
+            var token = clause.get(at);
+            if (clause.has(at, "excluded", ".")) {
+                tokens.add(
+                        SqlToken.translated(
+                                proposed(columns(clause.slice(at + 2, at + 3)).getFirst())));
+                at += 3;
+            } else {
+                tokens.add(
+                        token.isParentheses()
+                                ? SqlToken.parentheses(withProposed(token.inner()))
+                                : token);
+                at++;
+            }
+        }
+        return new Clause(tokens);
+    }
+}

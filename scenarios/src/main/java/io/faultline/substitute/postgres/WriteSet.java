@@ -1,0 +1,76 @@
+package io.faultline.substitute.postgres;
+
+import org.h2.constraint.ConstraintReferential;
+import org.h2.engine.CastDataProvider;
+import org.h2.result.SearchRow;
+import org.h2.table.IndexColumn;
+import org.h2.value.Value;
+import org.h2.value.ValueNull;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What one statement wrote, as far as it can conflict with another transaction. H2 takes no lock
+/// on the parent of a foreign key, so it would let one transaction delete a row while another adds
+/// a reference to it.
+///
+/// @param referenced the parent keys to which it added a reference
+/// @param removed the parent keys that it deleted or changed
+record WriteSet(Set<String> tables, Set<ParentKey> referenced, Set<ParentKey> removed) {
+
+    static final WriteSet EMPTY = new WriteSet(Set.of(), Set.of(), Set.of());
+
+    record ParentKey(String constraint, List<Value> values) {}
+
+    static WriteSet of(List<RowChange> changes, CastDataProvider session) {
+        var writes = new WriteSet(new HashSet<>(), new HashSet<>(), new HashSet<>());
+        for (var change : changes) {
+            writes.tables.add(change.table().getName());
+            for (var constraint : change.table().getConstraints()) {
+                if (constraint instanceof ConstraintReferential key) {
+                    if (key.getTable() == change.table()) {
+                        onlyIn(change.after(), change.before(), key, key.getColumns(), session)
+                                .ifPresent(writes.referenced::add);
+                    }
+                    if (key.getRefTable() == change.table()) {
+                        onlyIn(change.before(), change.after(), key, key.getRefColumns(), session)
+                                .ifPresent(writes.removed::add);
+                    }
+                }
+            }
+        }
+        return writes;
+    }
+
+    /// The key in one version of a row, unless the other version has it too.
+    private static Optional<ParentKey> onlyIn(
+            SearchRow row,
+            SearchRow other,
+            ConstraintReferential key,
+            IndexColumn[] columns,
+            CastDataProvider session) {
+        var values = new ArrayList<Value>();
+        boolean differs = other == null;
+        for (int i = 0; row != null && i < columns.length; i++) {
+            int id = columns[i].column.getColumnId();
+            differs = differs || !row.getValue(id).equals(other.getValue(id));
+            values.add(key.getRefColumns()[i].column.convert(session, row.getValue(id)));
+        }
+        return row != null && differs && !values.contains(ValueNull.INSTANCE)
+                ? Optional.of(new ParentKey(key.getName(), values))
+                : Optional.empty();
+    }
+
+    boolean hasKeys() {
+        return !referenced.isEmpty() || !removed.isEmpty();
+    }
+
+    boolean breaksForeignKeyWith(WriteSet other) {
+        return !Collections.disjoint(referenced, other.removed)
+                || !Collections.disjoint(removed, other.referenced);
+    }
+}

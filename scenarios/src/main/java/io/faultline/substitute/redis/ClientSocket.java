@@ -1,0 +1,62 @@
+package io.faultline.substitute.redis;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/// A socket that a thread of its own reads, so that it knows when the client has left.
+///
+/// During a blocking command jedis-mock finds that out by sending urgent data, which the simulated
+/// network does not carry.
+final class ClientSocket extends Socket {
+
+    private final BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();
+    private volatile boolean hasEnded;
+
+    /// Runs until the connection ends.
+    void receive() {
+        var buffer = new byte[8192];
+        try {
+            setTcpNoDelay(true);
+            var in = super.getInputStream();
+            for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
+                received.add(Arrays.copyOf(buffer, count));
+            }
+        } catch (IOException _) {
+            // A reset ends the input too.
+        }
+        hasEnded = true;
+        received.add(new byte[0]);
+    }
+
+    @Override
+    public void sendUrgentData(int data) throws IOException {
+        if (hasEnded) {
+            throw new SocketException("the client has closed the connection");
+        }
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return new InputStream() {
+            private ByteArrayInputStream chunk = new ByteArrayInputStream(new byte[0]);
+
+            @Override
+            public int read() throws IOException {
+                if (chunk.available() == 0 && !(hasEnded && received.isEmpty())) {
+                    try {
+                        chunk = new ByteArrayInputStream(received.take());
+                    } catch (InterruptedException e) {
+                        throw new IOException(e);
+                    }
+                }
+                return chunk.read();
+            }
+        };
+    }
+}

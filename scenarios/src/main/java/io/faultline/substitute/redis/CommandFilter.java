@@ -1,0 +1,240 @@
+package io.faultline.substitute.redis;
+
+import com.github.fppt.jedismock.datastructures.RMZSet;
+import com.github.fppt.jedismock.datastructures.Slice;
+import com.github.fppt.jedismock.operations.server.MockExecutor;
+import com.github.fppt.jedismock.server.RedisCommandInterceptor;
+import com.github.fppt.jedismock.server.Response;
+import com.github.fppt.jedismock.storage.OperationExecutorState;
+
+import io.faultline.substitute.Substitute;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Stands before jedis-mock: answers the commands about the server, counts changes, and refuses
+/// what jedis-mock lacks or would only pretend to do.
+final class CommandFilter implements RedisCommandInterceptor {
+
+    private static final String VERSION = "7.4.0";
+
+    private static final Set<String> WRITES =
+            Set.of(
+                    ("append blpop brpop brpoplpush bzmpop bzpopmax bzpopmin copy decr decrby del"
+                         + " eval evalsha expire expireat flushall flushdb getdel getex getset hdel"
+                         + " hexpire hexpireat hincrby hincrbyfloat hmset hpersist hpexpire"
+                         + " hpexpireat hset hsetnx incr incrby incrbyfloat linsert lpop lpush"
+                         + " lpushx lrem lset ltrim move mset msetnx persist pexpire pexpireat"
+                         + " pfadd pfmerge psetex rename rpop rpoplpush rpush rpushx sadd"
+                         + " sdiffstore set setbit setex setnx setrange sinterstore smove spop srem"
+                         + " sunionstore unlink xadd xdel xtrim zadd zdiffstore zincrby zinterstore"
+                         + " zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank"
+                         + " zremrangebyscore zunionstore")
+                            .split(" "));
+
+    /// jedis-mock rounds the scores in their replies.
+    private static final Set<String> ROUNDING =
+            Set.of(
+                    "zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zmscore zdiff zinter zunion"
+                            .split(" "));
+
+    /// Parts of the errors with which jedis-mock rejects what Redis may accept.
+    private static final List<String> LIMITATIONS =
+            List.of(
+                    "Unsupported o",
+                    "not supported",
+                    "syntax error",
+                    "Unknown command called from script",
+                    "nonexistent global variable",
+                    "attempt to call",
+                    "java.",
+                    "-null");
+
+    private final SavePolicy policy;
+
+    /// The state of the connection that loaded the snapshot; null before its first command.
+    private volatile OperationExecutorState keys;
+
+    private volatile boolean isLoaded;
+    private volatile boolean notifies;
+
+    CommandFilter(SavePolicy policy) {
+        this.policy = policy;
+    }
+
+    void loaded() {
+        isLoaded = true;
+    }
+
+    void save() {
+        policy.save(keys);
+    }
+
+    /// The work of one second. Keys expire when they are read, so they are swept only if a client
+    /// may be waiting for the event.
+    void tick() {
+        if (policy.isDue()) {
+            save();
+        }
+        for (int index = 0; notifies && index < SnapshotFile.DATABASES; index++) {
+            synchronized (keys.lock()) {
+                keys.base(index).keys();
+            }
+        }
+    }
+
+    @Override
+    public Slice execCommand(OperationExecutorState state, String name, List<Slice> arguments) {
+        if (!isLoaded) {
+            keys = state;
+            return MockExecutor.proceed(state, name, arguments);
+        }
+        var first = word(arguments, 0);
+        return switch (name) {
+            case "hello" ->
+                    first.equals("3")
+                            ? Response.error("NOPROTO unsupported protocol version")
+                            : hello();
+            case "info" ->
+                    text(
+                            "# Server\r\nredis_version:"
+                                    + VERSION
+                                    + "\r\n"
+                                    + "redis_mode:standalone\r\n"
+                                    + "# Persistence\r\n"
+                                    + "loading:0\r\n"
+                                    + "# Replication\r\n"
+                                    + "role:master\r\n"
+                                    + "connected_slaves:0\r\n");
+            case "lastsave" -> Response.integer(policy.lastSave());
+            case "save" -> policy.save(keys) ? Response.OK : Response.error("ERR saving failed");
+            case "bgsave" -> {
+                new Thread(this::save, "bgsave").start();
+                yield Slice.create("+Background saving started\r\n");
+            }
+            case "client" -> {
+                // Clients probe for this extension of Redis Enterprise, and expect a refusal.
+                if (first.equals("maint_notifications")) {
+                    yield Response.error("ERR unknown subcommand 'MAINT_NOTIFICATIONS'");
+                }
+                yield Set.of("setname", "getname", "setinfo", "reply").contains(first)
+                        ? proceed(state, name, arguments)
+                        : refuse(state, "this command", name, arguments);
+            }
+            case "config" -> {
+                boolean isSupported =
+                        word(arguments, 1).equals("notify-keyspace-events")
+                                && arguments.size() <= 3;
+                notifies |= isSupported && first.equals("set");
+                yield isSupported
+                        ? proceed(state, name, arguments)
+                        : refuse(state, "this setting", name, arguments);
+            }
+            case "type" -> {
+                // jedis-mock replies with a bulk string instead of a status.
+                var reply = proceed(state, name, arguments);
+                yield reply.data()[0] == '$'
+                        ? Slice.create("+" + reply.toString().split("\r\n")[1] + "\r\n")
+                        : reply;
+            }
+            case "cluster" -> Response.error("ERR This instance has cluster support disabled");
+            default -> proceed(state, name, arguments);
+        };
+    }
+
+    private Slice proceed(OperationExecutorState state, String name, List<Slice> arguments) {
+        boolean writes = WRITES.contains(name);
+        if (writes && policy.hasFailed()) {
+            state.errorTransaction();
+            return Response.error(
+                    "MISCONF Redis is configured to save RDB snapshots, but it's currently unable"
+                            + " to persist to disk.");
+        }
+        if (ROUNDING.contains(name) && hasFractionalScores(state, arguments)) {
+            return refuse(state, "fractional scores in this command", name, arguments);
+        }
+        var reply = MockExecutor.proceed(state, name, arguments);
+        var error = errorIn(reply, name);
+        if (LIMITATIONS.stream().anyMatch(error::contains)) {
+            var what =
+                    error.contains("Unsupported operation")
+                            ? "this command"
+                            : "this command, if it is valid (jedis-mock: "
+                                    + error.substring(1)
+                                    + ")";
+            return refuse(state, what, name, arguments);
+        }
+        if (writes && error.isEmpty() && !reply.equals(Response.NULL)) {
+            policy.changed();
+        }
+        return reply;
+    }
+
+    private static boolean hasFractionalScores(OperationExecutorState state, List<Slice> keys) {
+        synchronized (state.lock()) {
+            return keys.stream()
+                    .anyMatch(key ->
+                            state.base().getValue(key) instanceof RMZSet set
+                                    && set.entries(false).stream()
+                                            .anyMatch(it ->
+                                                    it.getScore() != Math.rint(it.getScore())));
+        }
+    }
+
+    /// The error that a reply is, or that one of the replies to `EXEC` is; empty if none.
+    private static String errorIn(Slice reply, String name) {
+        var bytes = reply.data();
+        if (bytes.length == 0 || bytes[0] != '-' && !name.equals("exec")) {
+            return "";
+        }
+        return new String(bytes, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("-"))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Slice refuse(
+            OperationExecutorState state, String what, String name, List<Slice> arguments) {
+        state.errorTransaction();
+        var command =
+                Stream.concat(
+                                Stream.of(name.toUpperCase(Locale.ROOT)),
+                                arguments.stream().map(Slice::toString))
+                        .collect(Collectors.joining(" "));
+        return Response.error("ERR " + Substitute.REDIS.refuse(what, command));
+    }
+
+    private static Slice hello() {
+        return Response.array(
+                List.of(
+                        text("server"),
+                        text("redis"),
+                        text("version"),
+                        text(VERSION),
+                        text("proto"),
+                        Response.integer(2),
+                        text("id"),
+                        Response.integer(1),
+                        text("mode"),
+                        text("standalone"),
+                        text("role"),
+                        text("master"),
+                        text("modules"),
+                        Response.array(List.of())));
+    }
+
+    private static Slice text(String text) {
+        return Response.bulkString(Slice.create(text));
+    }
+
+    private static String word(List<Slice> arguments, int index) {
+        return index < arguments.size()
+                ? arguments.get(index).toString().toLowerCase(Locale.ROOT)
+                : "";
+    }
+}

@@ -1,0 +1,60 @@
+package io.faultline.substitute.redis;
+
+import com.github.fppt.jedismock.storage.OperationExecutorState;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Redis's default persistence, `save 3600 1 300 100 60 10000`: a snapshot after an hour and one
+/// change, five minutes and 100 changes, or a minute and 10,000 changes.
+final class SavePolicy {
+
+    private final SnapshotFile file;
+    private final AtomicLong changes = new AtomicLong();
+    private volatile long lastSave = Instant.now().getEpochSecond();
+    private volatile boolean hasFailed;
+
+    SavePolicy(SnapshotFile file) {
+        this.file = file;
+    }
+
+    void changed() {
+        changes.incrementAndGet();
+    }
+
+    /// In seconds since the epoch.
+    long lastSave() {
+        return lastSave;
+    }
+
+    /// Whether the last snapshot failed, after which Redis refuses writes.
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    boolean isDue() {
+        long seconds = Instant.now().getEpochSecond() - lastSave;
+        long count = changes.get();
+        return hasFailed
+                || seconds > 3600 && count >= 1
+                || seconds > 300 && count >= 100
+                || seconds > 60 && count >= 10_000;
+    }
+
+    /// @return whether it succeeded
+    synchronized boolean save(OperationExecutorState state) {
+        long saved = changes.get();
+        try {
+            file.write(SnapshotFile.take(state));
+            changes.addAndGet(-saved);
+            lastSave = Instant.now().getEpochSecond();
+            hasFailed = false;
+            System.out.println("DB saved on disk");
+        } catch (IOException e) {
+            hasFailed = true;
+            System.err.println("Failed saving the DB: " + e.getMessage());
+        }
+        return !hasFailed;
+    }
+}

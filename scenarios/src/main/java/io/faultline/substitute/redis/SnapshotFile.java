@@ -1,0 +1,119 @@
+package io.faultline.substitute.redis;
+
+import com.github.fppt.jedismock.datastructures.RMDataStructure;
+import com.github.fppt.jedismock.datastructures.RMHash;
+import com.github.fppt.jedismock.datastructures.RMHyperLogLog;
+import com.github.fppt.jedismock.datastructures.RMList;
+import com.github.fppt.jedismock.datastructures.RMSet;
+import com.github.fppt.jedismock.datastructures.RMZSet;
+import com.github.fppt.jedismock.datastructures.Slice;
+import com.github.fppt.jedismock.datastructures.streams.RMStream;
+import com.github.fppt.jedismock.server.Response;
+import com.github.fppt.jedismock.storage.OperationExecutorState;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The counterpart of `dump.rdb`: the commands that recreate all keys.
+record SnapshotFile(Path path) {
+
+    static final int DATABASES = 16;
+
+    /// The commands of the last snapshot. There is at least one.
+    byte[] read() throws IOException {
+        var commands = new ByteArrayOutputStream();
+        command(commands, "ping");
+        if (Files.exists(path)) {
+            commands.writeBytes(Files.readAllBytes(path));
+        }
+        return commands.toByteArray();
+    }
+
+    /// Replaces the file atomically, as Redis does.
+    void write(byte[] snapshot) throws IOException {
+        var temporary = Files.createDirectories(path.getParent()).resolve("temp.resp");
+        Files.write(temporary, snapshot);
+        try (var file = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+            file.force(true);
+        }
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+        try (var directory = FileChannel.open(path.getParent())) {
+            directory.force(true);
+        }
+    }
+
+    static byte[] take(OperationExecutorState state) {
+        var out = new ByteArrayOutputStream();
+        synchronized (state.lock()) {
+            for (int index = 0; index < DATABASES; index++) {
+                var base = state.base(index);
+                command(out, "select", index);
+                for (var key : base.keys()) {
+                    var deadline = base.getDeadline(key);
+                    var value = base.getValue(key);
+                    if (value != null) {
+                        recreate(out, key, value);
+                        if (deadline != null && deadline >= 0) {
+                            command(out, "pexpireat", key, deadline);
+                        }
+                    }
+                }
+            }
+        }
+        return out.toByteArray();
+    }
+
+    private static void recreate(ByteArrayOutputStream out, Slice key, RMDataStructure value) {
+        switch (value) {
+            case RMList list -> list.getStoredData().forEach(it -> command(out, "rpush", key, it));
+            case RMSet set -> set.getStoredData().forEach(it -> command(out, "sadd", key, it));
+            case RMHyperLogLog log ->
+                    log.getStoredData().forEach(it -> command(out, "pfadd", key, it));
+            case RMZSet set ->
+                    set.entries(false)
+                            .forEach(it ->
+                                    command(
+                                            out,
+                                            "zadd",
+                                            key,
+                                            Double.toString(it.getScore())
+                                                    .replace("Infinity", "inf"),
+                                            it.getValue()));
+            case RMHash hash ->
+                    hash.getStoredDataReadOnly()
+                            .forEach((field, content) -> {
+                                command(out, "hset", key, field, content);
+                                var deadline = hash.getDeadline(field);
+                                if (deadline != null && deadline >= 0) {
+                                    command(out, "hpexpireat", key, deadline, "fields", 1, field);
+                                }
+                            });
+            case RMStream stream ->
+                    stream.getStoredData()
+                            .forEach((id, fields) -> {
+                                var words = new ArrayList<Object>(List.of("xadd", key, id));
+                                fields.forEach(
+                                        (field, content) -> words.addAll(List.of(field, content)));
+                                command(out, words.toArray());
+                            });
+            default -> command(out, "set", key, value.getAsSlice());
+        }
+    }
+
+    private static void command(ByteArrayOutputStream out, Object... words) {
+        var parts = new ArrayList<Slice>();
+        for (var word : words) {
+            parts.add(
+                    Response.bulkString(
+                            word instanceof Slice bytes ? bytes : Slice.create(word.toString())));
+        }
+        out.writeBytes(Response.array(parts).data());
+    }
+}
