@@ -273,12 +273,12 @@ incidents:
       - The busy machine is modelled as a primary that pauses for up to six seconds.
     verdict: elections <=3
     explained: leader-elected
-    helped: The advice is to set `electionTimeoutMillis` to MongoDB's default of 10 000.
-    settings: { protocol.leadership.timeout: 10s..11500ms }
+    helped: The advice is to set `electionTimeoutMillis` to MongoDB's default of 10 000. It also determines when a primary steps down.
+    settings: { protocol.leadership.timeout: 10s..11500ms, protocol.leadership.resign: 10s }
     advice:
-      command: "tune --goal 'leaderless.duration max<15s' --minimise elections --vary protocol.leadership.timeout=500ms..575ms,1s..1150ms,5s..5750ms,10s..11500ms --repeat 10 --confirm 10"
-      says: "timeout=10s..11500ms is significantly better than the current settings"
-      settings: { protocol.leadership.timeout: 10s..11500ms }
+      command: "tune --goal 'leaderless.duration max<15s' --minimise elections --vary protocol.leadership.timeout=500ms..575ms,1s..1150ms,5s..5750ms,10s..11500ms --vary protocol.leadership.resign=500ms,1s,5s,10s --repeat 10 --confirm 10"
+      says: "protocol.leadership.timeout=10s..11500ms protocol.leadership.resign=10s is significantly better than the current settings"
+      settings: { protocol.leadership.timeout: 10s..11500ms, protocol.leadership.resign: 10s }
   openshift-azure:
     title: "OpenShift on Azure, 2019: etcd's timeouts are too short for the network"
     system: etcd, three members, in OpenShift 4
@@ -293,12 +293,12 @@ incidents:
       - The leader's messages are occasionally delayed by two seconds; the sources state no such delays.
     verdict: elections <=4
     explained: leader-elected
-    helped: OpenShift runs etcd with these timings on Azure.
-    settings: { protocol.leadership.heartbeat: 500ms, protocol.leadership.timeout: 2500ms..5s }
+    helped: OpenShift runs etcd with these timings on Azure. The election timeout also determines when a leader steps down.
+    settings: { protocol.leadership.heartbeat: 500ms, protocol.leadership.timeout: 2500ms..5s, protocol.leadership.resign: 2500ms }
     advice:
-      command: "tune --goal 'leaderless.duration max<9s' --minimise elections --vary protocol.leadership.timeout=1s..2s,1500ms..3s,2500ms..5s,5s..10s --repeat 10 --confirm 10"
-      says: "timeout=2500ms..5s is significantly better than the current settings"
-      settings: { protocol.leadership.timeout: 2500ms..5s }
+      command: "tune --goal 'leaderless.duration max<9s' --minimise elections --vary protocol.leadership.timeout=1s..2s,1500ms..3s,2500ms..5s,5s..10s --vary protocol.leadership.resign=1s,1500ms,2500ms,5s --repeat 10 --confirm 10"
+      says: "protocol.leadership.timeout=2500ms..5s protocol.leadership.resign=2500ms is significantly better than the current settings"
+      settings: { protocol.leadership.timeout: 2500ms..5s, protocol.leadership.resign: 2500ms }
   orleans-told-dead:
     title: "Orleans: a silo is told that it is dead, and stops"
     system: Microsoft Orleans silos
@@ -426,12 +426,12 @@ incidents:
       - The slow peer is modelled as a leader that pauses for three to four seconds; the source states no such times.
     verdict: elections <=3
     explained: leader-elected
-    helped: The timeout was raised to 5 s, and the heartbeat interval to 1 s.
-    settings: { protocol.leadership.heartbeat: 1s, protocol.leadership.timeout: 5s..10s }
+    helped: The timeout was raised to 5 s, and the heartbeat interval to 1 s. The timeout also determines when a leader steps down.
+    settings: { protocol.leadership.heartbeat: 1s, protocol.leadership.timeout: 5s..10s, protocol.leadership.resign: 5s }
     advice:
-      command: "tune --goal 'leaderless.duration max<12s' --minimise elections --vary protocol.leadership.timeout=1500ms..3s,3s..6s,5s..10s,10s..20s --repeat 10 --confirm 10"
-      says: "timeout=5s..10s is significantly better than the current settings"
-      settings: { protocol.leadership.timeout: 5s..10s }
+      command: "tune --goal 'leaderless.duration max<12s' --minimise elections --vary protocol.leadership.timeout=1500ms..3s,3s..6s,5s..10s,10s..20s --vary protocol.leadership.resign=1500ms,3s,5s,10s --repeat 10 --confirm 10"
+      says: "protocol.leadership.timeout=5s..10s protocol.leadership.resign=5s is significantly better than the current settings"
+      settings: { protocol.leadership.timeout: 5s..10s, protocol.leadership.resign: 5s }
 # Known defects in released applications, which run unmodified. The record Defect documents the keys.
 defects:
   zookeeper-4925:
@@ -459,7 +459,7 @@ defects:
       29.658s  fault 0 begins: kill of zk3, zk4
       40.661s  fault 1 begins: kill of zk2, zk5
       51.648s  fault 2 begins: kill of zk1
-      └─ 80.105s  no-acknowledged-write-lost  (and not without fault 0 and fault 1)
+      └─ 80.105s  no-acknowledged-write-lost  (also requires fault 0 and fault 1)
     rare: |
       A server that was down must rejoin and then become leader before the others have caught up. The scenario therefore has
       five servers and up to twenty kills.
@@ -488,7 +488,7 @@ defects:
       7.046s  fault 0 begins: kill of zk2
       5.014s  fault 1 begins: partial-split of zk1 and zk3
       15.240s  fault 2 begins: kill of zk3
-      └─ 80.463s  linearizable  (and not without fault 0 and fault 1)
+      └─ 80.463s  linearizable  (also requires fault 0 and fault 1)
     rare: |
       The leader must be killed while a write is in its log and nowhere else. Slow disks and a slow network widen that
       window.
@@ -516,7 +516,7 @@ defects:
     explained: |
       25.003s  fault 0 begins: kill of {role: leader}
       26.482s  fault 1 begins: kill of zk1
-      └─ 80.303s  no-acknowledged-write-lost  (and not without fault 0)
+      └─ 80.303s  no-acknowledged-write-lost  (also requires fault 0)
     rare: |
       The leader must crash between two packets that it sends back to back. One fault therefore
       [waits](../guide/faults.md#when) until the leader logs that it is sending a snapshot. Without that fault, none of
@@ -550,7 +550,7 @@ defects:
     explained: |
       11.463s  fault 0 begins: kill of {nodes: [zk1, zk2, zk3], mode: one}
       17.945s  fault 1 begins: kill of {nodes: [zk1, zk2, zk3], mode: one}
-      └─ 80.408s  no-acknowledged-write-lost  (and not without fault 0)
+      └─ 80.408s  no-acknowledged-write-lost  (also requires fault 0)
     rare: |
       A server must stop within a window of a few milliseconds, and the leader must stop before that server is back. The
       servers therefore batch their writes (`flushDelay`), which widens the window, and one fault
@@ -580,7 +580,7 @@ defects:
     explained: |
       63.304s  fault 0 begins: isolation of zk1
       69.892s  fault 1 begins: isolation of zk3
-      └─ 160.000s  1 × printed {line: leads} between 158.000s and 159.000s  (and not without fault 0)
+      └─ 158.001s  1 × printed {line: leads} between 158.000s and 159.000s  (also requires fault 0)
     rare: |
       ZooKeeper must be unreachable for the length of the session timeout, and the client must reconnect before the old
       znode is deleted.

@@ -16,7 +16,7 @@ protocol:
   suspicion: { healing: by-heartbeat }
   quorum: ungated
   members: { declaredFailed: refute }
-  recovery: { stops: all }
+  recovery: { keepsPermit: true, stops: all }
 phases: { chaos: 15m, quiet: 5m }
 faults:
   - during: 1m..15m

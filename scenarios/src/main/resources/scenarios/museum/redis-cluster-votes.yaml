@@ -8,7 +8,7 @@ topology: { partitions: 24, startJitter: 0s..7500ms, network: { latency: 500us..
 protocol:
   preset: redis-cluster
   detector: { kind: probe, watch: { kind: majority, votes: { way: alone, every: 7500ms } } }
-  recovery: { starts: any }
+  recovery: { stops: all, starts: any }
 phases: { chaos: 3m, quiet: 1m }
 faults:
   - at: 0s
