@@ -30,7 +30,7 @@ ceph:
     - https://github.com/ceph/ceph/blob/v18.2.7/src/osd/OSD.cc#L5610
     - https://github.com/ceph/ceph/blob/v18.2.7/src/mon/OSDMonitor.cc#L3290
     - https://docs.ceph.com/en/latest/rados/configuration/mon-osd-interaction/
-  noticed: 28s
+  noticed: 29s
   documented: "osd_heartbeat_grace 20 s, and two reporters, each of which reports every 5 s"
   decides:
     - what: "an OSD is probed by ten others, or by all if there are fewer"
@@ -439,8 +439,7 @@ redis-cluster:
   sources:
     - https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L4646
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
-  noticed: 22500ms
-  documented: "cluster-node-timeout 15 s: a node is probed again after half the timeout, has the full timeout to respond, and has failed when a majority reports it within twice the timeout"
+  documented: "no bound: with cluster-node-timeout 15 s, a node is probed again after half the timeout, has the full timeout to respond, and has failed when a majority reports it within twice the timeout"
   decides:
     - what: "a node is probed when its last response is older than half the timeout"
       lines: [https://github.com/redis/redis/blob/7.4.1/src/cluster_legacy.c#L4728]

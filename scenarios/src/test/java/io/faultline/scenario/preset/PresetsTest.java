@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A scenario can say what a system does by naming it.
 @Tag("statistics")
@@ -41,7 +42,7 @@ class PresetsTest {
     private static final int SEEDS = PRECISE ? 200 : 50;
 
     /// How late the slowest one is at least, in percent of the time that the system gives.
-    private static final int LATE = PRECISE ? 93 : 90;
+    private static final int LATE = PRECISE ? 95 : 90;
 
     private static Written written(String protocol, List<String> remarks) {
         var text =
@@ -201,14 +202,39 @@ class PresetsTest {
     /// the last heartbeat to go round.
     @Test
     void cassandraSuspectsByTheRhythmOfNews() {
-        assertThat(slowest("cassandra", Duration.ofSeconds(38), 20))
+        assertThat(slowest("cassandra", 12, Duration.ofSeconds(38), 20))
                 .isBetween(Duration.ofSeconds(20), Duration.ofSeconds(38));
     }
 
-    /// How long it takes until the last one of many is noticed.
+    /// Each master suspects within one and a half node timeouts. Twelve masters exchange reports at
+    /// once; the two that remain of three may wait up to half a timeout for their next probe.
+    @Test
+    @Tag("slow")
+    void redisClusterDetectsAFailureWhenTheReportsHaveTravelled() {
+        var suspicion = Duration.ofMillis(22_500);
+        assertThat(slowest("redis-cluster", 12, suspicion, SEEDS))
+                .isBetween(suspicion.multipliedBy(LATE).dividedBy(100), suspicion);
+        assertThat(slowest("redis-cluster", 3, suspicion, 200))
+                .isStrictlyBetween(suspicion, suspicion.plusMillis(7500));
+    }
+
+    /// The longest detection time over many seeds. Where peers report a failure, the first reports
+    /// of eleven are rarely late, so a cluster in which both remaining peers must report is tried
+    /// too.
     private static Duration slowest(String name, Duration noticed, int seeds) {
-        var preset = Presets.named(name);
-        var leadership = preset.protocol().leadership();
+        var sizes =
+                switch (Presets.named(name).protocol().leadership()) {
+                    case Fixed _ -> Stream.of(3, 12);
+                    case Lease _ -> Stream.of(2);
+                    default -> Stream.of(3);
+                };
+        return sizes.map(size -> slowest(name, size, noticed, seeds))
+                .max(Duration::compareTo)
+                .orElseThrow();
+    }
+
+    private static Duration slowest(String name, int size, Duration noticed, int seeds) {
+        var leadership = Presets.named(name).protocol().leadership();
         boolean isLed = !(leadership instanceof Fixed);
         var text =
                 """
@@ -221,7 +247,7 @@ class PresetsTest {
                 observe: { messages: false }
                 """
                         .formatted(
-                                !isLed ? 12 : leadership instanceof Lease ? 2 : 3,
+                                size,
                                 name,
                                 successor(leadership),
                                 Durations.print(noticed.multipliedBy(2).plusSeconds(2)),
