@@ -408,6 +408,8 @@ class DiagnosisTest {
                         ATTEMPTS_FAIL,
                         "recovery-livelock{spinning}"),
                 // Whom nobody hears is failed and recovered for ever, and that is why others wait.
+                // Three such shards share one permit: they wait 9 s for recoveries of 4 s, so the
+                // original has a permit shortage as well.
                 new Mutant(
                         Set.of("starvation"),
                         new Mutation(
