@@ -341,6 +341,11 @@ final class AbstractState {
         return stuck;
     }
 
+    /// Whether no partition is down, failed or being recovered, even if left to an operator.
+    boolean isHealthy() {
+        return sum == 0;
+    }
+
     /// How many partitions are looked after, or should be.
     int open() {
         return open;

@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
 /// healthy and nothing under way, fewer operations are completed than in the time before the first
 /// fault, second by second, in at least ten seconds. [Throughput] says which seconds are *low*, and
 /// where longer windows take their place. Three in a row that are not low end it. A peak of load is
-/// a fault, too, from which a system has to recover.
+/// a fault, too, from which a system has to recover. If a fault keeps partitions out for good, only
+/// the share of the others is expected.
 ///
 /// Where clients are actors, a request counts that is answered in time, and it is no such failure
 /// if the system recovers by itself, however long that takes. So there are few answers in time
@@ -207,15 +208,15 @@ public record Metastable() implements Diagnosis {
         if (found.isEmpty()) {
             return List.of();
         }
-        var throughput = found.get();
+        var known = history.circumstances();
+        var core = known.core();
+        var throughput = found.get().scaled((double) core.size() / core.total());
         if (history.has(RequestObserved.class)) {
             return storm(history, throughput).stream().toList();
         }
         int windows = throughput.windows();
         var well = well(history, throughput);
-        var known = history.circumstances();
-        var shortfall =
-                new Shortfall(throughput, known.offered(), known.core().total(), known.end());
+        var shortfall = new Shortfall(throughput, known.offered(), core.size(), known.end());
         var findings = new ArrayList<Finding>();
         int from = -1;
         int last = -1;
@@ -224,7 +225,7 @@ public record Metastable() implements Diagnosis {
             boolean isLow = i < windows && well[i] && throughput.isLow(i);
             boolean isOver = i == windows || !well[i] || i - last > HOLD && last >= 0;
             if (isOver && low >= LEAST_LOW && shortfall.isSignificant(from, last + 1)) {
-                findings.add(finding(history.trace(), throughput, from, last + 1));
+                findings.add(finding(history, throughput, from, last + 1));
             }
             if (isOver) {
                 from = -1;
@@ -346,7 +347,7 @@ public record Metastable() implements Diagnosis {
         for (var stretch : history.stretches()) {
             long begin = -1;
             for (int i = 0; i <= stretch.moments().size(); i++) {
-                boolean over = i == stretch.moments().size() || stretch.moments().get(i).open() > 0;
+                boolean over = i == stretch.moments().size() || !stretch.moments().get(i).healthy();
                 if (over && begin >= 0) {
                     long end = stretch.until(i - 1).nanos();
                     long from = Math.max(settled, Math.ceilDiv(begin, length));
@@ -365,7 +366,7 @@ public record Metastable() implements Diagnosis {
 
     /// @param from the first low window
     /// @param to the first after the last low one
-    private Finding finding(Trace trace, Throughput throughput, int from, int to) {
+    private Finding finding(History history, Throughput throughput, int from, int to) {
         var low = List.copyOf(throughput.counts().subList(from, to));
         var begin = throughput.begin(from);
         var end = throughput.begin(to);
@@ -373,10 +374,13 @@ public record Metastable() implements Diagnosis {
                 name(),
                 begin,
                 end,
-                witness(trace, begin),
-                "for %s all shards were healthy, but throughput was %s operations per second instead of %s"
+                witness(history.trace(), begin),
+                "for %s all %s were healthy, but throughput was %s operations per second instead of %s"
                         .formatted(
                                 Quantity.time(end.since(begin).toNanos()),
+                                history.circumstances().core().isWhole()
+                                        ? "shards"
+                                        : "remaining shards",
                                 perSecond(throughput, mean(low)),
                                 perSecond(throughput, throughput.usual().mean())),
                 new Slump(throughput.usual(), from, low));

@@ -21,6 +21,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
     ///   that with which it was
     /// @param state a number for the abstract state
     /// @param open how many partitions are looked after, or should be
+    /// @param healthy whether no partition is down, failed or being recovered
     /// @param attempts how many attempts were begun until then, from the start of the run
     /// @param activities how many attempts, phases and incarnations
     /// @param parked whether partitions have failed and nothing is done about them
@@ -30,6 +31,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
             SimTime time,
             long state,
             int open,
+            boolean healthy,
             int attempts,
             int activities,
             boolean parked,
@@ -41,6 +43,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
                     last.time(),
                     course.key(),
                     course.open(),
+                    course.isHealthy(),
                     course.attempts(),
                     course.activities(),
                     course.isParked(),
@@ -54,6 +57,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
                             lastFault.at(),
                             state,
                             open,
+                            healthy,
                             attempts,
                             activities,
                             parked,

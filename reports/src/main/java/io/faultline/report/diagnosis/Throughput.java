@@ -240,6 +240,12 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return Optional.empty();
     }
 
+    /// The same counts, of which only a fraction of the usual is expected.
+    Throughput scaled(double fraction) {
+        var less = new Usual(usual.seconds, usual.from, usual.counts, usual.share * fraction);
+        return new Throughput(less, counts, less.limit(), settled);
+    }
+
     /// How many whole windows the run has.
     public int windows() {
         return counts.size();

@@ -6,15 +6,22 @@ import static io.faultline.report.diagnosis.Story.p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.observation.Observed.DownCause;
+import io.faultline.model.observation.Observed.Escalated;
+import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.OperationCompleted;
+import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.report.diagnosis.OfferedLoad.Level;
 import io.faultline.report.diagnosis.Throughput.Usual;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /// In runs of a minute, of which a fault troubles the second ten seconds.
@@ -24,10 +31,16 @@ class MetastableTest {
 
     /// @param rate how many operations are completed in each second
     private static Story of(IntUnaryOperator rate) {
+        return of(rate, _ -> {});
+    }
+
+    /// @param effect what happens when the fault begins
+    private static Story of(IntUnaryOperator rate, Consumer<Story> effect) {
         var story = Story.of(3);
         for (int second = 0; second < SECONDS; second++) {
             if (second == 10) {
                 story.at(10_000, new FaultInjected(0, "message-loss", "", List.of(p(0))));
+                effect.accept(story);
             }
             if (second == 20) {
                 story.at(20_000, new FaultHealed(0, "message-loss"));
@@ -92,6 +105,30 @@ class MetastableTest {
             unwell.at(1000 * second + 500, new OperationCompleted(p(0), span(1)));
         }
         assertThat(found(unwell)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(EscalationCause.class)
+    void aShardThatIsLeftToAnOperatorExplainsLowThroughput(EscalationCause cause) {
+        var story =
+                of(
+                        second -> second < 10 ? 20 : 12,
+                        it -> it.fails(10_000, 1).at(10_010, new Escalated(p(1), cause)));
+        assertThat(found(story)).isEmpty();
+    }
+
+    @Test
+    void onlyTheShareOfTheRemainingShardsIsExpectedAfterAPermanentFault() {
+        Consumer<Story> lost =
+                it ->
+                        it.at(10_000, new FaultInjected(1, "isolation", "", List.of(p(2))))
+                                .at(10_000, new PartitionDown(p(2), DownCause.CUT_OFF));
+        assertThat(found(of(second -> second < 10 ? 90 : 60, lost))).isEmpty();
+        assertThat(found(of(second -> second < 10 ? 90 : 30, lost)))
+                .extracting(Finding::sentence)
+                .containsExactly(
+                        "for 40.000s all remaining shards were healthy, but throughput was 30"
+                                + " operations per second instead of 60");
     }
 
     /// Without a fault: a tenth of a second is enough for what is done in one.
