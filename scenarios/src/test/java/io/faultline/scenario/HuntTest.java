@@ -27,15 +27,21 @@ class HuntTest {
     private static final String GENERAL =
             "{ replace: true, kinds: [crash, network-split, message-delay], faults: 8 }";
 
+    /// A node whose health checks wait behind its requests must be slow.
+    private static final Map<String, String> OTHER_KINDS =
+            Map.of("killed-while-busy", GENERAL.replace("crash,", "crash, slow-node,"));
+
     /// The scenario's own faults at random times.
     private static final String SHAKEN = "{ shake: true, faults: 0 }";
 
-    /// Whatever is drawn ends with chaos, and half of the system must be lost, or nodes must be
-    /// gray, for good; several partitions must crash at once and come back long before chaos ends,
-    /// which is seldom drawn; an upgrade is no accident; and a fence is none against splits.
+    /// Whatever is drawn ends with chaos, and half of the system must be lost, a node must be down,
+    /// or nodes must be gray, for good; several partitions must crash at once and come back long
+    /// before chaos ends, which is seldom drawn; an upgrade is no accident; and a fence is none
+    /// against splits.
     private static final Set<String> SELDOM =
             Set.of(
                     "half-lost",
+                    "nobody-looks",
                     "hot-heir",
                     "starved-recovery",
                     "endless-election",
@@ -50,14 +56,20 @@ class HuntTest {
 
     /// What is left of these is that all messages are late by seconds. Nobody can tell that from
     /// silence, and what their twins do about heirs and watchers is no remedy. Of an upgrade two
-    /// partitions are left, none of which can be missed, and of a lost rack all machines.
+    /// partitions are left, none of which can be missed, and of a lost rack all machines. Of a
+    /// costly prediction an outage is left in which too many requests fail, with any predictor.
     private static final Set<String> HARDER =
             Set.of(
                     "spinning-recovery",
+                    "costly-prediction",
                     "gray-failure",
                     "unwatched-zone",
                     "hasty-upgrade",
                     "one-rack-holds-all");
+
+    /// Delays that exceed the failure timeout give this one's verdict whether or not suspects count
+    /// as lost. The hunt must go on until it finds faults for which that setting matters.
+    private static final String AMBIGUOUS = "suspects-count-as-lost";
 
     /// What this one expects is about the leader whom its own fault strikes.
     private static final String ABOUT_ITS_FAULT = "overlong-lease";
@@ -75,12 +87,16 @@ class HuntTest {
     @MethodSource("hunted")
     @Timeout(60)
     void whatAScenarioShowsIsFoundByChanceAndWhatIsLeftOfItIsSmallAndItsTwinBearsIt(Row row) {
-        var plan = SELDOM.contains(row.name()) ? SHAKEN : GENERAL;
+        var plan =
+                SELDOM.contains(row.name())
+                        ? SHAKEN
+                        : OTHER_KINDS.getOrDefault(row.name(), GENERAL);
         var scenario = parse("failures/" + row.name(), Map.of("swarm", plan));
         var found =
                 LongStream.rangeClosed(1, SEEDS)
                         .mapToObj(scenario::withSeed)
                         .filter(drawn -> ends(Run.of(drawn, "", ""), row.verdict()))
+                        .filter(drawn -> !row.name().equals(AMBIGUOUS) || twinHolds(row, drawn))
                         .findFirst();
         assertThat(found).isPresent();
 
@@ -98,6 +114,11 @@ class HuntTest {
 
         assertThat(twins(row, shrunk.scenario().faults(), found.get().seed()))
                 .isNotEmpty()
+                .noneMatch(twin -> shows(twin, row.verdict()));
+    }
+
+    private static boolean twinHolds(Row row, Scenario drawn) {
+        return twins(row, drawn.drawn().faults(), drawn.seed()).stream()
                 .noneMatch(twin -> shows(twin, row.verdict()));
     }
 

@@ -47,6 +47,7 @@ public final class Shrink {
             Pattern.compile("(?:[0-9]+(?:\\.[0-9]+)?(?:ns|us|ms|s|m|h|d))+");
     private static final Pattern SPAN = Pattern.compile(DURATION + "\\.\\." + DURATION);
     private static final Pattern NUMBER = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)([^0-9.].*)?");
+    private static final Pattern COUNT = Pattern.compile("\\d{1,7}");
     private static final Path FAULTS = Path.of("faults");
     private static final Path SCRIPT = Path.of("script");
     private static final Path PARTITIONS = Path.of("topology", "partitions");
@@ -147,23 +148,37 @@ public final class Shrink {
         if (hasPrograms) {
             reduced.leaveDefaultsOut(path -> isSetting(path) && !path.equals(SEED));
         }
+        repeat(() -> {
+            // Settings come last: without one, a failure may need more faults and partitions.
+            repeat(this::smaller);
+            fewerSettings();
+            rounder();
+        });
+    }
+
+    /// Repeats a step until it changes nothing, or the time is over.
+    private void repeat(Runnable step) {
         String before;
         do {
             before = draft().yaml();
-            fewerKinds();
-            fewer(FAULTS);
-            once();
-            fewerPartitions(); // before chance's choice, which may be of so many, is spelled out
-            explicit();
-            fewerEntries(path -> !path.isBelow("expect"));
-            fewerPartitions();
-            fewerEntries(path -> path.isBelow("expect"));
-            otherSeeds();
-            earlier();
-            shorter();
-            fewerSettings();
-            rounder();
+            step.run();
         } while (!draft().yaml().equals(before) && reduced.isComplete());
+    }
+
+    /// Reduces the faults, the system and the duration.
+    private void smaller() {
+        fewerKinds();
+        fewer(FAULTS);
+        once();
+        fewerPartitions(); // before chance's choice, which may be of so many, is spelled out
+        explicit();
+        fewerEntries(path -> !path.isBelow("expect"));
+        fewerPartitions();
+        fewerVictimsAndPartitions();
+        fewerEntries(path -> path.isBelow("expect"));
+        otherSeeds();
+        earlier();
+        shorter();
     }
 
     private Draft draft() {
@@ -322,10 +337,48 @@ public final class Shrink {
     private void fewerPartitions() {
         int partitions = draft().text(size()).map(Integer::parseInt).orElse(1);
         for (int n = 1; n < partitions; n += 1 + n / 16) {
-            if (take(sized(compacted(n), n)) || take(sized(thinned(n, partitions), n))) {
+            var thinned = sized(thinned(n, partitions), n);
+            if (take(sized(compacted(draft(), n), n))
+                    || take(thinned)
+                    || take(withScaledCounts(thinned, n, partitions))) {
                 return;
             }
         }
+    }
+
+    /// Scales down the protocol's counts that limit something only in the larger system, such as
+    /// six concurrent recoveries when twelve partitions become four.
+    private static Draft withScaledCounts(Draft smaller, int partitions, int from) {
+        var scaled = smaller;
+        for (var path : smaller.paths()) {
+            int count =
+                    smaller.text(path)
+                            .filter(COUNT.asMatchPredicate())
+                            .map(Shrink::number)
+                            .orElse(0);
+            if (path.isBelow("protocol") && count >= partitions && count < from) {
+                scaled =
+                        scaled.with(
+                                path, Long.toString(Math.max(1, (long) count * partitions / from)));
+            }
+        }
+        return scaled;
+    }
+
+    /// Removes one target of a fault together with one or two partitions. If a failure needs half
+    /// of the system, neither can be removed alone.
+    private void fewerVictimsAndPartitions() {
+        int partitions = draft().text(size()).map(Integer::parseInt).orElse(1);
+        reduced.first(
+                draft().paths().stream()
+                        .filter(list -> list.isBelow("faults") && draft().size(list) > 1)
+                        .map(list -> list.then(draft().size(list) - 1))
+                        .filter(last ->
+                                draft().text(last).filter(REFERENCE.asMatchPredicate()).isPresent())
+                        .map(draft()::without)
+                        .flatMap(fewer ->
+                                IntStream.range(Math.max(1, partitions - 2), partitions)
+                                        .mapToObj(n -> sized(compacted(fewer, n), n))));
     }
 
     /// Where the size of the system stands: without partitions it is that of its nodes.
@@ -351,19 +404,19 @@ public final class Shrink {
         });
     }
 
-    private Draft compacted(int partitions) {
+    private static Draft compacted(Draft draft, int partitions) {
         var used = new TreeSet<Integer>();
-        for (var path : draft().paths()) {
-            draft().text(path)
+        for (var path : draft.paths()) {
+            draft.text(path)
                     .map(REFERENCE::matcher)
                     .filter(Matcher::matches)
                     .ifPresent(reference -> used.add(Integer.parseInt(reference.group(2))));
         }
         if (used.isEmpty() || used.last() < partitions) {
-            return draft();
+            return draft;
         }
         var order = List.copyOf(used);
-        return draft().renamed(text -> {
+        return draft.renamed(text -> {
             var reference = REFERENCE.matcher(text);
             return reference.matches()
                     ? reference.group(1) + order.indexOf(Integer.parseInt(reference.group(2)))
