@@ -374,15 +374,10 @@ class DiagnosisTest {
                         new Mutation("Coordinator", "suspect", new Skips("step")),
                         HANDLERS.replace("$victims", "3s"),
                         "stale-leader{leader}"),
-                // The partition that is cut off is missed.
-                new Mutant(
-                        Set.of("split-brain{owners}"),
+                mutant(
                         new Mutation("EntityPlacement", "fill", new Skips("plan")),
-                        whole(
-                                GIVEN_BACK
-                                        + "workload: { rate: 10/s, service: 1ms, from: [n0, n4]"
-                                        + " }\n"),
-                        List.of("metastable")),
+                        GIVEN_BACK + "workload: { rate: 10/s, service: 1ms, from: [n0, n4] }\n",
+                        "split-brain{owners}"),
                 mutant(
                         new Mutation("EntityPlacement", "fill", new Skips("plan")),
                         GIVEN_BACK
