@@ -257,6 +257,7 @@ final class Reduction {
     private boolean leavesPrograms(Scenario changed) {
         return scenario.programs().isEmpty()
                 || changed.programs().equals(scenario.programs())
+                        && changed.clients().equals(scenario.clients())
                         && changed.topology().equals(scenario.topology())
                         && changed.phases().equals(scenario.phases())
                         && changed.expect().equals(scenario.expect());

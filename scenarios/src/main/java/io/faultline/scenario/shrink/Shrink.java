@@ -59,7 +59,7 @@ public final class Shrink {
 
     /// What is left as it is if there are programs, which need it to do their work.
     private static final Set<String> OF_PROGRAMS =
-            Set.of("programs", "topology", "phases", "expect", "seed");
+            Set.of("programs", "clients", "topology", "phases", "expect", "seed");
 
     private static final int STRIKES = 8;
 
@@ -267,7 +267,7 @@ public final class Shrink {
     /// When a fault was there, from the start of chaos: spans, or points in time if it never ended.
     private List<String> strikes(int fault) {
         var strikes = new LinkedHashMap<Integer, String>();
-        long chaos = reduced.scenario().phases().start().nanos();
+        long chaos = reduced.run().result().phases().chaos().nanos();
         for (var entry : reduced.run().result().trace()) {
             var time = print(entry.time().nanos() - chaos);
             if (entry.what() instanceof FaultInjected struck && struck.fault() == fault) {
