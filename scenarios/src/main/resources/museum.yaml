@@ -462,7 +462,8 @@ defects:
       └─ 80.105s  no-acknowledged-write-lost  (also requires fault 0 and fault 1)
     rare: |
       A server that was down must rejoin and then become leader before the others have caught up. The scenario therefore has
-      five servers and up to twenty kills.
+      five servers and up to twenty kills. With `--set logLevel=info`, the report of seed 13 shows the defect: at 59.6 s the
+      leader zk4 logs a `maxCommittedLog` 55 writes behind its `lastProcessedZxid`.
     helped: Release 3.9.4 has the fix.
     settings: { release: 3.9.4 }
   zookeeper-2845:
