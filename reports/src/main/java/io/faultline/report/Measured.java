@@ -39,7 +39,7 @@ final class Measured {
 
     static void write(Result result, Html html) {
         var measured = new Measured(result, _ -> true, html);
-        measured.latencies();
+        measured.latencies(false);
         measured.counts();
     }
 
@@ -49,7 +49,7 @@ final class Measured {
         if (result.measurements().keySet().stream().anyMatch(isShown)) {
             HtmlReport.section("metrics", "Metrics", html);
             var measured = new Measured(result, isShown, html);
-            measured.latencies();
+            measured.latencies(true);
             measured.counts();
         }
     }
@@ -59,7 +59,8 @@ final class Measured {
         html.raw("<p class=\"look\">Click a name to see its definition.</p>");
     }
 
-    private void latencies() {
+    /// @param withParts whether each latency is followed by its tagged parts
+    private void latencies(boolean withParts) {
         begin("Latencies");
         var without = new ArrayList<String>();
         var rows = new LinkedHashMap<String, Samples>();
@@ -72,6 +73,11 @@ final class Measured {
                         without.add(name);
                     } else {
                         rows.put(name, samples);
+                    }
+                    if (withParts && result.parts().containsKey(name)) {
+                        result.parts()
+                                .get(name)
+                                .forEach((tags, part) -> rows.put(name + "{" + tags + "}", part));
                     }
                 });
         if (!rows.isEmpty()) {

@@ -6,8 +6,12 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.FaultImpact;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.impact.ImpactWording;
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
+import io.faultline.report.metric.Tag;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Harm;
@@ -15,9 +19,12 @@ import io.faultline.report.verdict.Judgement;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -32,6 +39,8 @@ public record TextSummary(boolean colour) {
 
     private static final List<String> LATENCIES =
             List.of("suspicion.latency", "detection.latency", "recovery.latency");
+
+    private static final int MAX_OPERATIONS = 3;
 
     private static final int MAX_NAME = 60;
     private static final int MAX_FOUND = 3;
@@ -61,6 +70,7 @@ public record TextSummary(boolean colour) {
         below.addAll(stacks);
         int table = below.size();
         latencies(result, below);
+        calls(result, below);
         int afterTable = below.size();
         facts(result, below);
         judgements(result.verdict().byUrgency(), room - below.size() + stacks.size(), lines);
@@ -155,15 +165,54 @@ public record TextSummary(boolean colour) {
                     lines.add(row("", "n", "p50", "p99", "max"));
                     isEmpty = false;
                 }
-                lines.add(
-                        row(
-                                name,
-                                Quantity.count(samples.count()),
-                                time(samples, Statistic.p(50)),
-                                time(samples, Statistic.p(99)),
-                                time(samples, Statistic.Plain.MAX)));
+                lines.add(row(name, samples));
             }
         }
+    }
+
+    /// What the clients of programs saw, with the slowest operations if there are several.
+    private static void calls(Result result, List<String> lines) {
+        var measurements = result.measurements();
+        var name = ProgramMetrics.CLIENT_LATENCY.key();
+        if (!(measurements.get(name) instanceof Samples latency) || latency.isEmpty()) {
+            return;
+        }
+        lines.add("");
+        lines.add(row("", "n", "p50", "p99", "max"));
+        lines.add(row(name, latency));
+        var operations = new LinkedHashMap<String, Samples>();
+        for (var operation : Tag.OPERATION.choices()) {
+            var part = new Part(ProgramMetrics.CLIENT_LATENCY, Map.of(Tag.OPERATION, operation));
+            if (measurements.get(part.name()) instanceof Samples samples && !samples.isEmpty()) {
+                operations.put(operation, samples);
+            }
+        }
+        operations.entrySet().stream()
+                .sorted(Comparator.comparingLong(it -> -it.getValue().percentile(100)))
+                .limit(operations.size() > 1 ? MAX_OPERATIONS : 0)
+                .forEach(it -> lines.add(row("  " + it.getKey(), it.getValue())));
+        if (measurements.get(ProgramMetrics.SUCCESS_GAP.key()) instanceof Samples gaps) {
+            lines.add(row(ProgramMetrics.SUCCESS_GAP.key(), gaps));
+        }
+        if (measurements.get(ProgramMetrics.ERROR_RATE.key()) instanceof Ratio errors
+                && !errors.isEmpty()) {
+            lines.add(
+                    "  %-18s %s (%s of %s)"
+                            .formatted(
+                                    ProgramMetrics.ERROR_RATE.key(),
+                                    Quantity.share(errors.share()),
+                                    Quantity.count(errors.hits()),
+                                    Quantity.count(errors.of(), "call")));
+        }
+    }
+
+    private static String row(String name, Samples samples) {
+        return row(
+                name,
+                Quantity.count(samples.count()),
+                time(samples, Statistic.p(50)),
+                time(samples, Statistic.p(99)),
+                time(samples, Statistic.Plain.MAX));
     }
 
     private static String time(Samples samples, Statistic statistic) {

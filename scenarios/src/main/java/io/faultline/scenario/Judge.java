@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.Outcome;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.leadership.Fixed;
 import io.faultline.model.observation.Observed.FaultHealed;
@@ -31,7 +32,9 @@ import io.faultline.report.metric.Frame;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Measuring;
 import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -47,6 +50,7 @@ import io.faultline.scenario.judge.FalseStart;
 import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.IneffectiveFaults;
 import io.faultline.scenario.judge.ProgramJudge;
+import io.faultline.scenario.judge.SubstituteChecks;
 import io.faultline.scenario.judge.Unnoticed;
 
 import java.util.ArrayList;
@@ -144,22 +148,40 @@ public record Judge(Scenario scenario, Set<Integer> without) {
 
     /// What has to be known to tell the parts of a run from each other.
     public static Frame frame(Scenario scenario) {
-        return new Frame(scenario.phases().parts(), scenario.topology()::location);
+        return new Frame(
+                scenario.phases().parts(),
+                scenario.topology()::location,
+                scenario.programs().isPresent() && scenario.topology().partitions() == 0,
+                Optional.empty());
     }
 
     /// Measures a run by every metric, and by those parts of metrics that the scenario names.
     ///
     /// @param course of the run as the controller in charge sees it, which is read afterwards
-    Measuring measure(Course course) {
+    /// @param end when the run ended
+    Measuring measure(Course course, SimTime end) {
         var measuring = new Measuring(course);
-        Metric.all().stream()
+        var frame = frame(scenario).endedAt(end);
+        Arrays.stream(Metrics.values())
                 .filter(metric -> hasPartitions() || ActorsAlone.isMeasured(metric.key()))
                 .forEach(measuring::add);
+        if (frame.ofPrograms()) {
+            measuring.addCalls(frame);
+        }
         ownMetrics().forEach(measuring::add);
-        scenario.thresholds()
-                .keySet()
-                .forEach(measured -> measuring.add(part(measured), frame(scenario)));
+        for (var measured : scenario.thresholds().keySet()) {
+            var part = part(measured);
+            measuring.add(part, frame);
+            errorRate(part).ifPresent(rate -> measuring.add(rate, frame));
+        }
         return measuring;
+    }
+
+    /// For a count of programs' failed calls, the fraction that tells whether any call ended.
+    private Optional<Part> errorRate(Part part) {
+        return part.metric() == Metrics.REQUESTS_FAILED && frame(scenario).ofPrograms()
+                ? Optional.of(new Part(ProgramMetrics.ERROR_RATE, part.tags()))
+                : Optional.empty();
     }
 
     /// What has to be known of a run to diagnose it.
@@ -275,6 +297,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         falseStart.ifPresent(start ->
                 judgements.replaceAll(judgement ->
                         decided.contains(judgement.name()) ? judgement : start.excuse(judgement)));
+        SubstituteChecks.apply(trace, judgements);
         completion(outcome, failed, judgements);
         if (!isComplete(outcome)) {
             decided.addAll(failed);
@@ -398,9 +421,15 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         scenario.thresholds()
                 .forEach((measured, conditions) -> {
                     var part = part(measured);
+                    // That no call failed proves nothing if there were no calls.
+                    var measurement =
+                            errorRate(part)
+                                    .map(rate -> measurements.get(rate.name()))
+                                    .filter(Measurement::isEmpty)
+                                    .orElse(measurements.get(part.name()));
                     for (var condition : conditions) {
                         judgements.add(
-                                Threshold.parse(part, condition.threshold()).judge(measurements));
+                                Threshold.parse(part, condition.threshold()).judge(measurement));
                     }
                 });
     }

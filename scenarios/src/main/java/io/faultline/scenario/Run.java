@@ -164,7 +164,7 @@ public record Run(Result result, SimulationOutput remains) {
         var outcome = remains.outcome();
         var course = new Course(Authority.inCharge(trace));
         var history = new History(course, judge.circumstances(trace, outcome));
-        var measuring = judge.measure(course);
+        var measuring = judge.measure(course, outcome.clock());
         var mandates = judge.check(course);
         measuring.read();
         var measurements = measuring.found();

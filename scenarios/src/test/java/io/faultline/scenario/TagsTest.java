@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,8 @@ class TagsTest {
             """;
 
     /// What only systems with handlers have.
+    private static final EnumSet<Tag> OF_PROGRAMS = EnumSet.of(Tag.OPERATION, Tag.LINE);
+
     private static final Set<Tag> OF_HANDLERS = Set.of(Tag.BY, Tag.HANDLER, Tag.HANDLERS);
 
     private static final List<Long> SEEDS = List.of(1L, 2L, 3L, 4L, 5L, 6L);
@@ -220,6 +223,8 @@ class TagsTest {
             case BY -> List.of("coordinator", "East", "Middle", "West");
             case HANDLERS -> List.of("East+Middle", "East+West", "Middle+West");
             case DURING,
+                    OPERATION,
+                    LINE,
                     PHASE,
                     OUTCOME,
                     SUSPICION,
@@ -278,8 +283,8 @@ class TagsTest {
 
     private static List<Result> results(String head, List<Long> seeds, Predicate<Tag> asked) {
         var thresholds = new StringBuilder();
-        for (var metric : Metric.all()) {
-            for (var tag : metric.tags().stream().filter(asked).toList()) {
+        for (var metric : metrics()) {
+            for (var tag : tags(metric).stream().filter(asked).toList()) {
                 for (var part : parts(metric, tag)) {
                     thresholds
                             .append("  \"")
@@ -302,7 +307,12 @@ class TagsTest {
     }
 
     static List<Metric> metrics() {
-        return Metric.all();
+        return List.of(Metrics.values());
+    }
+
+    /// The tags that a metric has in the model.
+    private static List<Tag> tags(Metric metric) {
+        return metric.tags().stream().filter(tag -> !OF_PROGRAMS.contains(tag)).toList();
     }
 
     private static List<Measurement> found(Result result, Metric metric, Tag tag) {
@@ -322,7 +332,7 @@ class TagsTest {
     void thePartsOverAllValuesOfATagMakeTheWhole(Metric metric) {
         for (var result : all()) {
             var whole = result.measurements().get(metric.key());
-            for (var tag : metric.tags()) {
+            for (var tag : tags(metric)) {
                 if (isSplit(metric, tag)
                         && !(led().contains(result) && OF_HANDLERS.contains(tag))) {
                     assertThat(seen(Measurement.merge(found(result, metric, tag))))
@@ -394,8 +404,8 @@ class TagsTest {
         var metrics = new TreeSet<String>();
         var tags = new HashMap<Tag, TreeSet<String>>();
         for (var result : all()) {
-            for (var metric : Metric.all()) {
-                for (var tag : metric.tags()) {
+            for (var metric : metrics()) {
+                for (var tag : tags(metric)) {
                     for (var value : values(tag)) {
                         var name = new Part(metric, Map.of(tag, value)).name();
                         var found = result.measurements().get(name);
@@ -408,13 +418,13 @@ class TagsTest {
             }
         }
         assertThat(metrics).containsExactlyInAnyOrderElementsOf(names());
-        assertThat(tags.keySet()).containsExactlyInAnyOrder(Tag.values());
+        assertThat(tags.keySet()).isEqualTo(EnumSet.complementOf(OF_PROGRAMS));
         assertThat(tags.values().stream().filter(values -> values.size() > 1))
                 .hasSizeGreaterThan(15);
     }
 
     private static List<String> names() {
-        return Metric.all().stream().map(Metric::key).toList();
+        return metrics().stream().map(Metric::key).toList();
     }
 
     private static boolean isThere(Measurement measurement) {
@@ -448,7 +458,7 @@ class TagsTest {
     @MethodSource("metrics")
     void aValueThatATagCannotHaveIsRefusedAndTheRightOneIsSuggested(Metric metric) {
         var condition = metric.isLatency() ? "count>=0" : ">=0";
-        for (var tag : metric.tags()) {
+        for (var tag : tags(metric)) {
             var right = values(tag).getLast();
             var written =
                     "  \"%s{%s:%s}\": [\"%s\"]%n"

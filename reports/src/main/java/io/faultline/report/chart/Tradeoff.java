@@ -58,7 +58,15 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
             this.meaning = meaning;
         }
 
-        private Shape shape() {
+        Ink ink() {
+            return ink;
+        }
+
+        String meaning() {
+            return meaning;
+        }
+
+        Shape shape() {
             double r = size / 2;
             return switch (this) {
                 case TRIED, FRONT -> new Ellipse2D.Double(-r, -r, size, size);

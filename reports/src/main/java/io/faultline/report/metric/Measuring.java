@@ -5,6 +5,7 @@ import io.faultline.report.course.Course;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -19,6 +20,7 @@ public final class Measuring {
             new LinkedHashMap<>();
     // By the name of the controller; nothing stands for the one in charge.
     private final SequencedMap<Optional<String>, Course> courses = new LinkedHashMap<>();
+    private final CallStatistics calls = new CallStatistics();
     private Sieve whole;
 
     /// @param trace of a run, which may go on
@@ -44,7 +46,29 @@ public final class Measuring {
     ///
     /// @param frame is not asked if it is the whole
     public void add(Part part, Frame frame) {
-        found.computeIfAbsent(part.name(), _ -> part.measure(course(part), frame));
+        found.computeIfAbsent(part.name(), _ -> part.measure(course(part), frame, calls));
+    }
+
+    /// Adds the metrics of client calls, with a latency for each operation and phase that has
+    /// calls. Adds nothing if the finished run has no calls.
+    public void addCalls(Frame frame) {
+        var latency = new Part(ProgramMetrics.CLIENT_LATENCY, Map.of());
+        if (!hasCalls(latency, frame)) {
+            return;
+        }
+        ProgramMetrics.ofCalls().forEach(metric -> add(new Part(metric, Map.of()), frame));
+        for (var tag : List.of(Tag.OPERATION, Tag.DURING)) {
+            tag.choices().stream()
+                    .map(value -> new Part(latency.metric(), Map.of(tag, value)))
+                    .filter(part -> hasCalls(part, frame))
+                    .forEach(part -> add(part, frame));
+        }
+    }
+
+    private boolean hasCalls(Part part, Frame frame) {
+        return calls.invoked(Sieve.of(part.tags(), course(part), frame, calls))
+                .findAny()
+                .isPresent();
     }
 
     private Course course(Part part) {

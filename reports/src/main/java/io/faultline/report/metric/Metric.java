@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 ///
 /// Its name in Java, in lower case and with dots, is that in thresholds, files and charts:
 /// [Metrics#SUSPICION_LATENCY] is `suspicion.latency`.
-public sealed interface Metric permits Metrics, OwnMetric {
+public sealed interface Metric permits Metrics, ProgramMetrics, OwnMetric {
 
     /// What a metric finds.
     enum Family {
@@ -97,7 +97,7 @@ public sealed interface Metric permits Metrics, OwnMetric {
                                                         .collect(Collectors.joining(", ")))));
     }
 
-    /// Measures a run by every metric: measurements by name, in the order of [#all].
+    /// Measures a run by every metric of the model: measurements by name, in the order of [#all].
     static SequencedMap<String, Measurement> measure(Trace trace) {
         return measure(trace, List.of());
     }
@@ -105,7 +105,7 @@ public sealed interface Metric permits Metrics, OwnMetric {
     /// Measures a run by every metric, and by some that are no part of this program.
     static SequencedMap<String, Measurement> measure(Trace trace, List<Metric> own) {
         var measuring = new Measuring(trace);
-        all().forEach(measuring::add);
+        List.of(Metrics.values()).forEach(measuring::add);
         own.forEach(measuring::add);
         measuring.read();
         return measuring.found();

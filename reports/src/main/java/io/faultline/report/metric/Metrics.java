@@ -425,11 +425,12 @@ public enum Metrics implements Metric {
                     .by(BY)),
     REQUESTS_ANSWERED(
             "requests that received a response in time",
-            each(RequestAnswered.class, RequestAnswered::partition)),
+            each(RequestAnswered.class, RequestAnswered::partition).by(Tag.OPERATION)),
     REQUESTS_FAILED(
             "requests that failed",
             each(RequestFailed.class, RequestFailed::partition)
-                    .by(GIVING_UP, RequestFailed::cause)),
+                    .by(GIVING_UP, RequestFailed::cause)
+                    .by(Tag.OPERATION)),
     REQUESTS_SENT(
             "client attempts including retries (the offered load), counted when the request ends",
             count(OF_PARTITION, ClientRequests::sent).of(RequestObserved.class)),
@@ -594,6 +595,12 @@ public enum Metrics implements Metric {
 
     @Override
     public Supplier<? extends Measurement> measure(Sieve sieve) {
+        if (sieve.isOfPrograms() && this == REQUESTS_ANSWERED) {
+            return () -> sieve.calls().count(sieve, TimedCall.Ending.ANSWERED);
+        }
+        if (sieve.isOfPrograms() && this == REQUESTS_FAILED) {
+            return () -> sieve.calls().count(sieve, TimedCall.Ending.FAILED);
+        }
         return sieve.course().has(measure.kind())
                 ? measure.begin().apply(sieve)
                 : measure.family()::nothing;

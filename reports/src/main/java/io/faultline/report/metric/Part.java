@@ -1,6 +1,7 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.Sought;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 
@@ -29,6 +30,9 @@ public record Part(Metric metric, Map<Tag, String> tags) {
     public Part {
         if (!tags.isEmpty()) {
             tags = Collections.unmodifiableMap(new EnumMap<>(tags));
+        }
+        if (tags.containsKey(Tag.LINE)) {
+            Sought.in(tags.get(Tag.LINE)); // rejects an invalid regular expression
         }
         if (tags.containsKey(Tag.PHASE) && tags.containsKey(Tag.HEALING)) {
             throw new IllegalArgumentException(
@@ -134,14 +138,14 @@ public record Part(Metric metric, Map<Tag, String> tags) {
     /// Begins to measure it.
     ///
     /// @param course of a run as the [#authority] sees it
-    Supplier<? extends Measurement> measure(Course course, Frame frame) {
-        return metric.measure(isWhole() ? Sieve.all(course) : Sieve.of(tags, course, frame));
+    Supplier<? extends Measurement> measure(Course course, Frame frame, CallStatistics calls) {
+        return metric.measure(Sieve.of(tags, course, frame, calls));
     }
 
     /// Measures it.
     public Measurement of(Trace trace, Frame frame) {
         var course = Course.as(authority(), trace);
-        var found = measure(course, frame);
+        var found = measure(course, frame, new CallStatistics());
         course.read();
         return found.get();
     }

@@ -28,7 +28,8 @@ public final class Sieve {
     private final Map<Tag, String> tags;
     private final SimTime from;
     private final SimTime to;
-    private final Function<NodeId, Location> map;
+    private final Frame frame; // null if everything belongs to it
+    private final CallStatistics calls;
     private final Whereabouts whereabouts;
 
     private Sieve(
@@ -36,12 +37,14 @@ public final class Sieve {
             Map<Tag, String> tags,
             SimTime from,
             SimTime to,
-            Function<NodeId, Location> map) {
+            Frame frame,
+            CallStatistics calls) {
         this.course = course;
         this.tags = tags;
         this.from = from;
         this.to = to;
-        this.map = map;
+        this.frame = frame;
+        this.calls = calls;
         whereabouts = tags.isEmpty() ? null : course.whereabouts();
     }
 
@@ -54,20 +57,10 @@ public final class Sieve {
 
     /// Everything belongs to it.
     public static Sieve all(Course course) {
-        return new Sieve(
-                course,
-                Map.of(),
-                SimTime.ZERO,
-                NEVER,
-                node -> {
-                    throw new IllegalStateException(
-                            "the location of "
-                                    + node
-                                    + " was requested, but the filter has no location tags");
-                });
+        return new Sieve(course, Map.of(), SimTime.ZERO, NEVER, null, new CallStatistics());
     }
 
-    static Sieve of(Map<Tag, String> tags, Course course, Frame frame) {
+    static Sieve of(Map<Tag, String> tags, Course course, Frame frame, CallStatistics calls) {
         var from = SimTime.ZERO;
         var to = NEVER;
         if (tags.containsKey(Tag.DURING)) {
@@ -82,7 +75,7 @@ public final class Sieve {
             to = edges[index + 1].isBefore(phases.end()) ? edges[index + 1] : to;
             to = from.equals(phases.end()) ? from : to;
         }
-        return new Sieve(course, tags, from, to, frame.map());
+        return new Sieve(course, tags, from, to, frame, calls);
     }
 
     /// Whether everything belongs to it.
@@ -112,6 +105,28 @@ public final class Sieve {
     public SimTime now() {
         var trace = trace();
         return trace.size() == 0 ? SimTime.ZERO : trace.get(trace.size() - 1).time();
+    }
+
+    /// The end of the run, if it is known. A run that hangs has no observations near its end.
+    SimTime end() {
+        return frame == null ? now() : frame.end().orElseGet(this::now);
+    }
+
+    boolean isOver() {
+        return frame == null || frame.end().isPresent();
+    }
+
+    boolean isOfPrograms() {
+        return frame != null && frame.ofPrograms();
+    }
+
+    CallStatistics calls() {
+        return calls;
+    }
+
+    /// The requested value of a tag.
+    Optional<String> value(Tag tag) {
+        return Optional.ofNullable(tags.get(tag));
     }
 
     /// Whether something that was found at a time belongs to it, as far as time goes.
@@ -161,7 +176,7 @@ public final class Sieve {
         return is(Tag.NODE, place.node())
                 && is(Tag.REGION, place.region())
                 && (!tags.containsKey(Tag.ZONE) && !tags.containsKey(Tag.RACK)
-                        || isIn(map.apply(place.node())));
+                        || isIn(frame.map().apply(place.node())));
     }
 
     private boolean isIn(Location location) {

@@ -3,6 +3,7 @@ package io.faultline.report.metric;
 import io.faultline.model.Definition;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.history.Operation;
 import io.faultline.model.monitor.AlertRule;
 import io.faultline.model.monitor.HealthLevel;
 import io.faultline.model.network.MessageKind;
@@ -24,11 +25,12 @@ import java.util.stream.Stream;
 public enum Tag {
     @Definition(
             "the phase of the run in which the value was measured; a duration belongs to the phase"
-                    + " in which it ends")
+                + " in which it ends. A program's call belongs to the phase in which it begins, and"
+                + " `success.gap` is cut at the phase's boundaries")
     DURING(List.of("warmup", "chaos", "quiet", "verify")),
     @Definition("the shard concerned")
     PARTITION,
-    @Definition("the node of the shard concerned, or the member concerned")
+    @Definition("the node of the shard concerned, or the member or program concerned")
     NODE,
     @Definition("the region of that node")
     REGION,
@@ -95,7 +97,13 @@ public enum Tag {
     HANDLERS,
     @Definition(
             "the controller whose view and decisions are measured (default: the active controller)")
-    BY;
+    BY,
+    @Definition("the operation that a program called")
+    OPERATION(Operation.values()),
+    @Definition(
+            "a printed line, or a regular expression between slashes that matches part of a line;"
+                    + " must not contain braces")
+    LINE;
 
     /// The value of [#FAULT] of a partition that no fault has taken out yet.
     public static final String NO_FAULT = "none";
@@ -111,6 +119,9 @@ public enum Tag {
 
     /// The tags of what concerns a message.
     static final List<Tag> OF_MESSAGE = List.of(DURING, MESSAGE, FROM, TO);
+
+    /// The tags of a program's call.
+    public static final List<Tag> OF_CALL = List.of(DURING, NODE, OPERATION);
 
     private final String label;
     private final List<String> choices;
@@ -135,21 +146,27 @@ public enum Tag {
 
     /// The tags that stand between braces, such as `during:chaos`. Regions and controllers are
     /// named by people, so their names may have commas: what follows one is another tag if it has a
-    /// colon.
+    /// colon. A regular expression extends to its closing slash.
     public static List<String> split(String tags) {
         var split = new ArrayList<String>();
         for (var part : tags.split(",", -1)) {
             boolean goesOn =
                     !split.isEmpty()
                             && part.indexOf(':') < 0
-                            && split.getLast().strip().matches("(?s)(region|handlers?|by)\\s*:.*");
-            if (goesOn) {
+                            && split.getLast()
+                                    .strip()
+                                    .matches("(?s)(region|handlers?|by|line)\\s*:.*");
+            if (goesOn || !split.isEmpty() && isOpenExpression(split.getLast().strip())) {
                 split.set(split.size() - 1, split.getLast() + "," + part);
             } else {
                 split.add(part);
             }
         }
         return split;
+    }
+
+    private static boolean isOpenExpression(String tag) {
+        return tag.matches("(?s)line\\s*:\\s*/(.*[^/])?");
     }
 
     static List<Tag> and(List<Tag> some, Tag... more) {

@@ -5,6 +5,7 @@ import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metric.Family;
 import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.text.Quantity;
 
@@ -162,7 +163,12 @@ public record Threshold(
         boolean counts = statistic == Statistic.Plain.COUNT || statistic == Statistic.Plain.TOTAL;
         var value = measurement.value(statistic);
         if (value.isEmpty() || measurement.isEmpty() && !counts) {
-            return judgement(Answer.INCONCLUSIVE, "there was nothing to measure");
+            return judgement(
+                    Answer.INCONCLUSIVE,
+                    part.metric() instanceof ProgramMetrics
+                            ? "there were no calls to measure; clients must print call lines"
+                                    + " (docs/guide/histories.md)"
+                            : "there was nothing to measure");
         }
         if (measurement instanceof Frequency rate) {
             return judge(rate);

@@ -708,7 +708,7 @@ class MetricTest {
     @Test
     void everyMetricHasAnExample() {
         assertThat(examples().map(Example::metric).distinct())
-                .containsExactlyInAnyOrderElementsOf(Metric.all());
+                .containsExactlyInAnyOrder(Metrics.values());
     }
 
     @Test

@@ -50,6 +50,7 @@ public record ActorsAlone(Bindings bindings, Problems problems) {
             boolean isMetric =
                     name.path().startsWith("thresholds.")
                             && name.path().endsWith("#key")
+                            && !MetricScope.hasPrograms(bindings)
                             && !isMeasured(name.value());
             if ((isExpected || isMetric)
                     && !OF_ALL.contains(name.value())

@@ -16,8 +16,10 @@ import io.faultline.scenario.format.Problems;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -54,13 +56,42 @@ final class ThresholdChecks extends Checks {
                 boolean isThere =
                         vocabulary.metrics().contains(name)
                                 || Own.isMeant(name) && isThere(Metric.class, name);
-                if (vocabulary.metrics().isEmpty() || isThere && checkTags(name, metric)) {
+                if (checkSystem(name, metric.place())
+                        && (vocabulary.metrics().isEmpty() || isThere && checkTags(name, metric))) {
                     checkConditions(
                             metric.value(),
                             conditions.getOrDefault("thresholds." + metric.value(), List.of()));
                 }
             }
         }
+    }
+
+    private boolean isOfPrograms() {
+        return MetricScope.hasPrograms(bindings) && size("topology.partitions") == 0;
+    }
+
+    /// Whether a metric exists in this kind of system.
+    private boolean checkSystem(String name, Place place) {
+        var problem =
+                Metric.all().stream()
+                        .filter(metric -> metric.key().equals(name))
+                        .findFirst()
+                        .flatMap(metric -> MetricScope.mismatch(metric, isOfPrograms()));
+        problem.ifPresent(message -> problems.add(place, message));
+        return problem.isEmpty();
+    }
+
+    /// The tags of a metric in this kind of system, with their values.
+    private Map<String, List<String>> allowedTags(String metric) {
+        var allowed = new LinkedHashMap<>(vocabulary.tags().apply(metric));
+        if (allowed.containsKey(Tag.OPERATION.label()) && !Own.isMeant(metric)) {
+            if (isOfPrograms()) {
+                allowed.keySet().retainAll(Tag.OF_CALL.stream().map(Tag::label).toList());
+            } else {
+                allowed.remove(Tag.OPERATION.label());
+            }
+        }
+        return allowed;
     }
 
     private void checkConditions(String metric, List<Binding<String>> conditions) {
@@ -88,10 +119,11 @@ final class ThresholdChecks extends Checks {
             return false;
         }
         int before = problems.count();
-        var allowed = vocabulary.tags().apply(metric);
+        var allowed = allowedTags(metric);
         var given = new LinkedHashSet<String>();
         for (var pair : Tag.split(braces.substring(1, braces.length() - 1))) {
-            var parts = pair.split(":", pair.strip().startsWith("region") ? 2 : -1);
+            boolean isText = Stream.of("region", "line").anyMatch(pair.strip()::startsWith);
+            var parts = pair.split(":", isText ? 2 : -1);
             var tag = parts[0].strip();
             if (parts.length != 2) {
                 problems.add(
@@ -112,7 +144,7 @@ final class ThresholdChecks extends Checks {
                                         Names.hint(tag, allowed.keySet())));
             } else if (!given.add(tag)) {
                 problems.add(place, "%s has the tag '%s' twice".formatted(metric, tag));
-            } else {
+            } else if (!tag.equals(Tag.LINE.label())) {
                 checkTag(tag, parts[1].strip(), allowed.get(tag), place);
             }
         }
@@ -139,7 +171,7 @@ final class ThresholdChecks extends Checks {
         var numbered =
                 switch (tag) {
                     case "partition" -> range("P", size("topology.partitions"));
-                    case "node" -> range("n", known.size());
+                    case "node" -> hasPrograms() ? "" : range("n", known.size());
                     case "from", "to" -> range("n", known.size() - 1) + ", " + COORDINATOR;
                     default -> "";
                 };

@@ -1,16 +1,21 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.model.Changed;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.lint.Rule;
 import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.sweep.Sweep;
 import io.faultline.scenario.sweep.SystemAxes;
 import io.faultline.scenario.tune.Cost;
 import io.faultline.scenario.tune.Goal;
+import io.faultline.scenario.tune.MeasuredCells;
 import io.faultline.scenario.tune.Tuning;
 import io.faultline.scenario.tune.TuningReport;
 
@@ -22,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// `faultline tune`: the settings that reach a goal at the least cost.
@@ -37,6 +43,17 @@ import java.util.Optional;
         mixinStandardHelpOptions = true)
 final class TuneCommand extends CellsCommand {
 
+    /// A comma between the braces of a metric separates its tags.
+    private static final String BETWEEN_METRICS = ",(?![^{]*})";
+
+    private static final Defaults FOR_MODELS = new Defaults(List.of("mistakes"), 20, 50);
+
+    /// A run of programs takes seconds. Ten pairs of runs can still show significance.
+    private static final Defaults FOR_PROGRAMS =
+            new Defaults(List.of("success.gap max", "error.rate"), 5, 10);
+
+    private record Defaults(List<String> minimised, int repeat, int confirm) {}
+
     @Option(
             names = "--goal",
             paramLabel = "THRESHOLD",
@@ -49,17 +66,18 @@ final class TuneCommand extends CellsCommand {
     @Option(
             names = "--minimise",
             paramLabel = "METRIC",
-            split = ",",
-            defaultValue = "mistakes",
+            split = BETWEEN_METRICS,
+            splitSynopsisLabel = ",",
             description =
                     "The metric to minimise among the settings that meet the goals. Default:"
-                            + " mistakes.")
+                            + " mistakes; for programs, 'success.gap max' and error.rate.")
     private List<String> minimised = new ArrayList<>();
 
     @Option(
             names = "--maximise",
             paramLabel = "METRIC",
-            split = ",",
+            split = BETWEEN_METRICS,
+            splitSynopsisLabel = ",",
             description = "The metric to maximise instead, such as health.ratio.")
     private List<String> maximised = new ArrayList<>();
 
@@ -71,7 +89,7 @@ final class TuneCommand extends CellsCommand {
                         + " system's own setting names work too.",
                 "Default: protocol.detector=around, which tries each duration of the detector at"
                     + " half, the same as and double its current value; with a preset, the system's"
-                    + " settings.",
+                    + " settings. Programs have no default: name a parameter.",
                 "For example: --vary suspect=1s..5s:5 --vary protocol.barrier=around"
             })
     private List<String> vary = new ArrayList<>();
@@ -79,20 +97,18 @@ final class TuneCommand extends CellsCommand {
     @Option(
             names = "--repeat",
             paramLabel = "R",
-            defaultValue = "20",
             description =
                     "The maximum number of seeds per combination of values, starting at the"
-                            + " scenario's seed. Default: 20.")
-    private int repeat;
+                            + " scenario's seed. Default: 20; for programs, 5.")
+    private Integer repeat;
 
     @Option(
             names = "--confirm",
             paramLabel = "R",
-            defaultValue = "50",
             description =
                     "The number of additional seeds used to compare the best settings with the"
-                            + " current settings. Default: 50.")
-    private int confirm;
+                            + " current settings. Default: 50; for programs, 10.")
+    private Integer confirm;
 
     @Option(
             names = "--thorough",
@@ -110,46 +126,73 @@ final class TuneCommand extends CellsCommand {
     @Override
     public Integer call() throws IOException {
         var scenario = scenario();
-        if (confirm < 2) {
-            throw new Misuse("--confirm must be at least 2; got " + confirm);
+        boolean ofPrograms = Judge.frame(scenario).ofPrograms();
+        var defaults = ofPrograms ? FOR_PROGRAMS : FOR_MODELS;
+        int seeds = Objects.requireNonNullElse(repeat, defaults.repeat());
+        int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirm());
+        if (freshSeeds < 2) {
+            throw new Misuse("--confirm must be at least 2; got " + freshSeeds);
         }
-        var costs =
-                Misuse.ifInvalid(() -> {
-                    var all = new ArrayList<Cost>();
-                    all.addAll(Cost.parseAll(minimised, false));
-                    all.addAll(Cost.parseAll(maximised, true));
-                    return all;
-                });
+        boolean hasCosts = !minimised.isEmpty() || ofPrograms && !maximised.isEmpty();
+        var costs = Misuse.ifInvalid(() -> costs(hasCosts ? minimised : defaults.minimised()));
         var reached = Misuse.ifInvalid(() -> goals.stream().map(Goal::parse).toList());
+        if (ofPrograms && vary.isEmpty()) {
+            throw new Misuse(nothingToVary(scenario));
+        }
         var today = with(Map.of());
         var system = new SystemAxes(today);
         var axes =
                 system.restated(
                         axes(vary.isEmpty() ? List.of(system.defaultPath() + "=around") : vary),
                         this::remark);
-        var cells = cells(scenario, axes, repeat);
-        if (cells.isEmpty()) {
+        var varied = cells(scenario, axes, seeds);
+        if (varied.isEmpty()) {
             return Exit.INVALID_SCENARIO;
         }
+        var cells = varied.get().after(today, axes, "./faultline run " + arguments());
+        var confirming = Misuse.ifInvalid(() -> Seeds.from(scenario.seed() + seeds, freshSeeds));
+        var asked = new Tuning.Plan(cells, reached, costs, confirming, thorough, ofPrograms);
         var plan =
-                new Tuning.Plan(
-                        cells.get().after(today, axes, "./faultline run " + arguments()),
-                        reached,
-                        costs,
-                        Misuse.ifInvalid(() -> Seeds.from(scenario.seed() + repeat, confirm)),
-                        thorough);
+                Changed.in(
+                        asked,
+                        "cells",
+                        Misuse.ifInvalid(() -> MeasuredCells.of(cells, scenario, asked.figures())));
         if (emit != null) {
             WholeFile.check(emit);
+        }
+        if (ofPrograms) {
+            remark(
+                    "up to %s of the programs: %s for each of %s (--repeat), then 2 × %s (--confirm)"
+                            .formatted(
+                                    Quantity.count(plan.size(), "run"),
+                                    Quantity.count(seeds, "seed"),
+                                    Quantity.count(cells.size() / seeds, "cell"),
+                                    Quantity.count(freshSeeds, "seed")));
         }
         return run(
                 CampaignFolder.Kind.TUNE,
                 scenario,
                 plan.cells(),
                 new Shards(),
-                log -> tune(plan, log));
+                log -> tune(plan, cells, log));
     }
 
-    private Work tune(Tuning.Plan plan, RunLog log) {
+    private List<Cost> costs(List<String> toMinimise) {
+        var all = new ArrayList<>(Cost.parseAll(toMinimise, false));
+        all.addAll(Cost.parseAll(maximised, true));
+        return all;
+    }
+
+    private static String nothingToVary(Scenario scenario) {
+        var names = scenario.params().keySet();
+        return names.isEmpty()
+                ? "tune needs a setting of the programs to vary: declare it under params, write"
+                      + " $NAME in their files, arguments or properties, and pass --vary NAME=A,B,C"
+                : "tune needs --vary for programs, as in --vary %s=around; parameters: %s"
+                        .formatted(names.iterator().next(), String.join(", ", names));
+    }
+
+    private Work tune(Tuning.Plan plan, Sweep.Plan cells, RunLog log) {
         var tuning =
                 new Tuning(
                         plan,
@@ -163,16 +206,21 @@ final class TuneCommand extends CellsCommand {
                 runs -> howFar(runs, plan.size()),
                 (campaign, version, words) ->
                         campaign.paused(() ->
-                                new TuningReport(tuning, written, false, version)
+                                new TuningReport(tuning, written, cells, false, version)
                                         .page(Optional.of(words))),
-                (campaign, folder) -> write(tuning, written, campaign, folder));
+                (campaign, folder) -> write(tuning, written, cells, campaign, folder));
     }
 
     private CampaignOptions.Written write(
-            Tuning tuning, Source written, Campaign campaign, CampaignFolder folder)
+            Tuning tuning,
+            Source written,
+            Sweep.Plan cells,
+            Campaign campaign,
+            CampaignFolder folder)
             throws IOException {
         boolean isComplete = campaign.ending().filter(Campaign.Ending.ALL::equals).isPresent();
-        var report = new TuningReport(tuning, written, isComplete, folder.madeBy().toString());
+        var report =
+                new TuningReport(tuning, written, cells, isComplete, folder.madeBy().toString());
         report.write(folder);
         if (emit != null && report.tuned().isPresent()) {
             WholeFile.write(emit, report.tuned().get());

@@ -1,6 +1,7 @@
 package io.faultline.scenario.compare;
 
 import io.faultline.model.Kind;
+import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.RunRecord;
@@ -142,10 +143,12 @@ public final class Comparison {
         return new Comparison(pairing, differences, asked, first.made() == Made.RUN);
     }
 
-    /// One figure of each metric.
+    /// One figure of each metric. Of the gaps between successes, only the longest is an outage.
     private static boolean isUsual(String name) {
         var statistic = new Figure(name).statistic();
-        return statistic.isEmpty() || statistic.get() == Statistic.Plain.MEAN;
+        boolean isGap = name.startsWith(ProgramMetrics.SUCCESS_GAP.key());
+        return statistic.isEmpty()
+                || statistic.get() == (isGap ? Statistic.Plain.MAX : Statistic.Plain.MEAN);
     }
 
     private static void check(StoredRuns runs, String name) {
@@ -156,7 +159,12 @@ public final class Comparison {
                 || runs.cells().stream().allMatch(cell -> cell.rows().isEmpty())) {
             return;
         }
-        var mean = figure.metric() + " mean";
+        var mean =
+                Stream.of(" mean", " max")
+                        .map(statistic -> figure.metric() + statistic)
+                        .filter(Comparison::isUsual)
+                        .findFirst()
+                        .orElseThrow();
         if (runs.names().contains(mean) && figure.statistic().isEmpty()) {
             throw new IllegalArgumentException(
                     "'%s' is a distribution, so you must name a statistic, as in '%s'"

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public record FalseStart(Trace.Entry exit, List<String> said) {
 
     /// What the judgement is about.
-    static final String NAME = "programs run until the first fault";
+    public static final String NAME = "programs run until the first fault";
 
     private static final Pattern EXCEPTION =
             Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -149,11 +150,48 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     /// @throws IllegalArgumentException if there is no time
     public static List<Axis> around(Scenario scenario, Source written, String path) {
         var axes = times(scenario, written, path);
+        var parameter = scenario.params().get(path);
+        if (axes.isEmpty() && parameter != null && isPositiveNumber(parameter.text())) {
+            return List.of(aroundNumber(path, new BigDecimal(parameter.text())));
+        }
         if (axes.isEmpty()) {
             throw new IllegalArgumentException(
                     "'%s' contains no duration to vary around its current value".formatted(path));
         }
         return axes;
+    }
+
+    private static boolean isPositiveNumber(String text) {
+        var parts = NUMBER.matcher(text);
+        return parts.matches() && parts.group(2).isEmpty() && new BigDecimal(text).signum() > 0;
+    }
+
+    /// Programs take their timeouts as plain numbers, such as `tickTime=2000`. An integer stays
+    /// one.
+    private static Axis aroundNumber(String path, BigDecimal current) {
+        var half = current.divide(BigDecimal.TWO);
+        var values =
+                Stream.of(
+                                current.scale() == 0
+                                        ? half.setScale(0, RoundingMode.CEILING)
+                                        : half,
+                                current,
+                                current.multiply(BigDecimal.TWO))
+                        .map(BigDecimal::toPlainString)
+                        .distinct()
+                        .toList();
+        return new Axis(path, values, Optional.empty());
+    }
+
+    /// The size of a value that is a duration or begins with a number, for sorting.
+    public static OptionalDouble magnitude(String value) {
+        if (TIME.matcher(value).matches()) {
+            return OptionalDouble.of(Durations.parse(value).toNanos());
+        }
+        var parts = NUMBER.matcher(value);
+        return parts.matches()
+                ? OptionalDouble.of(Double.parseDouble(parts.group(1)))
+                : OptionalDouble.empty();
     }
 
     /// As [#around], but possibly none.

@@ -41,7 +41,7 @@ record Proof(
     }
 
     Verdict verdict() {
-        if (missed().isPresent() || gain().isEmpty()) {
+        if (best.isDisqualified() || missed().isPresent() || gain().isEmpty()) {
             return Verdict.UNSURE;
         }
         return price().isEmpty() ? Verdict.BETTER : Verdict.MIXED;

@@ -30,6 +30,7 @@ final class Trial {
     private final int planned;
     private final SortedMap<Long, Run> runs = new TreeMap<>();
     private String givenUp = "";
+    private boolean isDisqualified;
 
     /// What is kept of a run.
     ///
@@ -89,6 +90,16 @@ final class Trial {
 
     void giveUp(String why) {
         givenUp = why;
+    }
+
+    /// Gives up settings whose runs measured nothing meaningful.
+    void disqualify(String why) {
+        giveUp(why);
+        isDisqualified = true;
+    }
+
+    boolean isDisqualified() {
+        return isDisqualified;
     }
 
     boolean isGivenUp() {

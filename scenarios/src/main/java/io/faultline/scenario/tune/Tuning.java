@@ -1,11 +1,14 @@
 package io.faultline.scenario.tune;
 
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.judge.FalseStart;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.sweep.Influence;
 import io.faultline.scenario.sweep.Influences;
@@ -62,12 +65,24 @@ public final class Tuning implements Planner {
     /// @param costs what shall be small then
     /// @param confirming the seeds with which the best is compared with today's settings
     /// @param thorough whether nothing is given up early
+    /// @param ofPrograms whether the system consists of programs
     public record Plan(
             Sweep.Plan cells,
             List<Goal> goals,
             List<Cost> costs,
             Seeds confirming,
-            boolean thorough) {
+            boolean thorough,
+            boolean ofPrograms) {
+
+        /// The plan for a model.
+        public Plan(
+                Sweep.Plan cells,
+                List<Goal> goals,
+                List<Cost> costs,
+                Seeds confirming,
+                boolean thorough) {
+            this(cells, goals, costs, confirming, thorough, false);
+        }
 
         public Plan {
             goals = List.copyOf(goals);
@@ -75,7 +90,7 @@ public final class Tuning implements Planner {
         }
 
         /// All numbers that settings are judged by, those of the goals first.
-        List<Figure> figures() {
+        public List<Figure> figures() {
             return Stream.concat(goals.stream().map(Goal::figure), costs.stream().map(Cost::figure))
                     .distinct()
                     .toList();
@@ -251,6 +266,9 @@ public final class Tuning implements Planner {
                         ? trials.get(record.cell())
                         : fresh.get(record.cell() == today().cell().number() ? 0 : 1);
         trial.add(record.seed(), record.exitCode(), record.measurements());
+        if (plan.ofPrograms() && !trial.isGivenUp()) {
+            defect(record).ifPresent(trial::disqualify);
+        }
         if (fault.isEmpty() && record.isFault()) {
             var cell = plan.cells().cells().get(record.cell());
             fault =
@@ -261,6 +279,25 @@ public final class Tuning implements Planner {
                                     cell.replay() + " --seed " + record.seed()));
         }
         return Optional.empty();
+    }
+
+    /// Why a run of programs says nothing about its settings. Its counts are zero, which would
+    /// otherwise look ideal.
+    private Optional<String> defect(RunRecord record) {
+        var falseStart = record.findings().get(FalseStart.NAME);
+        if (falseStart != null) {
+            return Optional.of("with seed %s, %s".formatted(record.seed(), falseStart));
+        }
+        boolean needsCalls =
+                plan.figures().stream()
+                        .map(figure -> Part.parse(figure.metric()).metric())
+                        .anyMatch(ProgramMetrics.ofCalls()::contains);
+        var latency = record.measurements().get(ProgramMetrics.CLIENT_LATENCY.key());
+        return needsCalls && !record.isFault() && (latency == null || latency.isEmpty())
+                ? Optional.of(
+                        "with seed %s, no program printed a call line (docs/guide/histories.md)"
+                                .formatted(record.seed()))
+                : Optional.empty();
     }
 
     Plan plan() {

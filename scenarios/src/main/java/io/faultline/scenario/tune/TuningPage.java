@@ -4,7 +4,6 @@ import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.chart.Tradeoff;
 import io.faultline.report.chart.Tradeoff.Point;
-import io.faultline.report.chart.Tradeoff.Role;
 import io.faultline.report.chart.Tradeoff.Side;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
@@ -50,8 +49,14 @@ record TuningPage(
         facts.put("Version", report.version());
         CampaignHtml.facts(facts, html);
         settings(html);
+        var curves = new SettingCurves(report, tuning);
+        if (curves.areDrawn()) {
+            curves.write(html);
+        }
         proof.ifPresent(it -> proof(it, html));
-        tradeoffs(html);
+        if (!curves.areDrawn()) {
+            tradeoffs(html);
+        }
         if (!tuning.influences().isEmpty()) {
             CampaignHtml.section("Which settings matter", html);
             tuning.influences().write(html);
@@ -97,7 +102,8 @@ record TuningPage(
         rows.add(tuning.today());
         choice().chosen().filter(best -> best != tuning.today()).ifPresent(rows::add);
         html.raw("<div class=\"card\">");
-        table(rows, html);
+        table(report.listsAll() ? report.byValue() : rows, html);
+        report.disqualified().forEach(sentence -> html.element("p", sentence));
         CampaignHtml.meanings(report.judged().stream().map(Figure::name).toList(), html);
         html.raw("</div>\n");
     }
@@ -184,8 +190,10 @@ record TuningPage(
         for (var trial : tuning.trials()) {
             var x = trial.value(across);
             var y = trial.value(up);
-            if (x.isPresent() && y.isPresent()) {
-                points.add(new Point(x.getAsDouble(), y.getAsDouble(), role(trial), name(trial)));
+            if (x.isPresent() && y.isPresent() && !trial.isDisqualified()) {
+                points.add(
+                        new Point(
+                                x.getAsDouble(), y.getAsDouble(), report.role(trial), name(trial)));
             }
         }
         var bound =
@@ -216,19 +224,9 @@ record TuningPage(
         return new Side(figure.name(), TuningReport.scale(figure));
     }
 
-    private Role role(Trial trial) {
-        if (trial == tuning.today()) {
-            return Role.TODAY;
-        }
-        if (choice().chosen().filter(best -> best == trial).isPresent()) {
-            return Role.BEST;
-        }
-        return choice().front().contains(trial) ? Role.FRONT : Role.TRIED;
-    }
-
     /// What settings are called in figures and tables: those that no others beat have numbers.
     private String name(Trial trial) {
-        return switch (role(trial)) {
+        return switch (report.role(trial)) {
             case TODAY -> "current";
             case BEST -> "best";
             case FRONT -> Integer.toString(choice().front().indexOf(trial) + 1);

@@ -1,6 +1,7 @@
 package io.faultline.scenario.tune;
 
 import io.faultline.report.chart.Scale;
+import io.faultline.report.chart.Tradeoff.Role;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Source;
@@ -10,6 +11,8 @@ import io.faultline.scenario.compare.Contrast;
 import io.faultline.scenario.compare.Figure;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.sweep.Axis;
+import io.faultline.scenario.sweep.Sweep;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +40,7 @@ public final class TuningReport {
     private final Tuning tuning;
     private final Tuning.Plan plan;
     private final Source written;
+    private final Sweep.Plan cells;
     private final boolean isComplete;
     private final String version;
     private final Choice choice;
@@ -44,12 +48,15 @@ public final class TuningReport {
 
     /// @param tuning what was tried
     /// @param written the scenario as it is written
+    /// @param cells the cells without the thresholds that [MeasuredCells] adds
     /// @param isComplete whether all runs were made
     /// @param version the version of the product
-    public TuningReport(Tuning tuning, Source written, boolean isComplete, String version) {
+    public TuningReport(
+            Tuning tuning, Source written, Sweep.Plan cells, boolean isComplete, String version) {
         this.tuning = tuning;
         this.plan = tuning.plan();
         this.written = written;
+        this.cells = cells;
         this.isComplete = isComplete;
         this.version = version;
         this.choice = tuning.choice();
@@ -65,9 +72,55 @@ public final class TuningReport {
             return Verdict.INTERRUPTED;
         }
         if (choice.chosen().isEmpty()) {
-            return Verdict.UNREACHED;
+            return unmeasured().isPresent() ? Verdict.UNSURE : Verdict.UNREACHED;
         }
         return proof.map(Proof::verdict).orElse(Verdict.TODAY);
+    }
+
+    /// Why the runs of programs allow no choice, if they measured too little.
+    private Optional<String> unmeasured() {
+        if (!plan.ofPrograms()) {
+            return Optional.empty();
+        }
+        if (byValue().isEmpty()) {
+            return Optional.of("no settings could be evaluated: " + tuning.today().givenUp());
+        }
+        return plan.figures().stream()
+                .filter(figure -> byValue().stream().allMatch(it -> it.value(figure).isEmpty()))
+                .findFirst()
+                .map(figure -> "no run has samples of " + figure);
+    }
+
+    /// The settings that were measured. A single numeric setting is in ascending order.
+    List<Trial> byValue() {
+        return tuning.trials().stream()
+                .filter(trial -> trial.runs() > 0 && !trial.isDisqualified())
+                .sorted(Comparator.comparingDouble(TuningReport::position))
+                .toList();
+    }
+
+    private static double position(Trial trial) {
+        var values = trial.cell().values();
+        return values.size() == 1 ? Axis.magnitude(values.firstEntry().getValue()).orElse(0) : 0;
+    }
+
+    Role role(Trial trial) {
+        if (trial == tuning.today()) {
+            return Role.TODAY;
+        }
+        if (choice.chosen().filter(best -> best == trial).isPresent()) {
+            return Role.BEST;
+        }
+        return choice.front().contains(trial) ? Role.FRONT : Role.TRIED;
+    }
+
+    /// The settings with which programs did not run properly, a sentence for each.
+    Stream<String> disqualified() {
+        return tuning.trials().stream()
+                .filter(trial -> trial.isDisqualified() && !byValue().isEmpty())
+                .limit(MOST_SHOWN)
+                .map(trial ->
+                        "%s is excluded: %s".formatted(trial.cell().words(), trial.givenUp()));
     }
 
     public int exitCode() {
@@ -86,8 +139,12 @@ public final class TuningReport {
                                                         .formatted(goals(), word(), sentence()))
                                         .replaceAll("\\p{Cntrl}", " ")
                                 + "\n"
-                                + Edit.of(written, changes(best), best.cell().scenario())
-                                        .orElse(best.cell().scenario()));
+                                + scenario(best));
+    }
+
+    private String scenario(Trial best) {
+        var full = cells.cells().get(best.cell().number()).scenario();
+        return Edit.of(written, changes(best), full).orElse(full);
     }
 
     /// The values that are not as they are today.
@@ -149,7 +206,7 @@ public final class TuningReport {
                                     proof.flatMap(Proof::price).orElseThrow());
             case TODAY ->
                     "no settings that %s are better than the current ones".formatted(considered());
-            case UNSURE -> doubt(proof.orElseThrow());
+            case UNSURE -> proof.map(this::doubt).or(this::unmeasured).orElseThrow();
             case UNREACHED ->
                     "no settings that %s meet %s".formatted(considered(), goals())
                             + closest().orElse("");
@@ -206,6 +263,10 @@ public final class TuningReport {
     private String doubt(Proof proof) {
         long first = plan.cells().seeds().count();
         long further = plan.confirming().count();
+        if (proof.best().isDisqualified()) {
+            return "%s looks best on the first %s, but %s"
+                    .formatted(best(), Quantity.count(first, "seed"), proof.best().givenUp());
+        }
         if (proof.missed().isPresent()) {
             var goal = proof.missed().get();
             return "%s meets %s on the first %s, but measures %s on %s; use --repeat %s to choose with more seeds"
@@ -241,10 +302,10 @@ public final class TuningReport {
     /// The settings that come closest to a goal that none reach, and what is worse with them.
     private Optional<String> closest() {
         return plan.goals().stream()
-                .filter(goal -> tuning.trials().stream().noneMatch(goal::isReached))
+                .filter(goal -> candidates().noneMatch(goal::isReached))
                 .findFirst()
                 .flatMap(goal ->
-                        tuning.trials().stream()
+                        candidates()
                                 .filter(trial -> goal.margin().of(trial).isPresent())
                                 .min(
                                         Comparator.comparingDouble(
@@ -257,6 +318,10 @@ public final class TuningReport {
                                                                 goal.figure(),
                                                                 trial.value(goal.figure())),
                                                         price(trial))));
+    }
+
+    private Stream<Trial> candidates() {
+        return tuning.trials().stream().filter(trial -> !trial.isDisqualified());
     }
 
     /// What some settings have more of than today's, as far as they were run.
@@ -317,6 +382,7 @@ public final class TuningReport {
                             + " cannot be run: see tune.json");
         }
         lintNotes().forEach(lines::add);
+        disqualified().forEach(lines::add);
         lines.add("");
         lines.addAll(table());
         proof.ifPresent(it -> {
@@ -352,12 +418,33 @@ public final class TuningReport {
                 .toList();
     }
 
+    /// Programs are tuned with few values, and the rejected ones show the reason for the choice.
+    boolean listsAll() {
+        return plan.ofPrograms() && tried() <= MOST_SHOWN;
+    }
+
     private List<String> table() {
         var rows = new ArrayList<List<String>>();
         var head = new ArrayList<>(List.of(""));
         head.addAll(tuning.today().cell().values().sequencedKeySet());
         judged().forEach(figure -> head.add(figure.name()));
         rows.add(head);
+        if (listsAll()) {
+            head.add("runs");
+            for (var trial : byValue()) {
+                var row =
+                        row(
+                                switch (role(trial)) {
+                                    case TODAY -> "current";
+                                    case BEST -> "best";
+                                    case FRONT, TRIED -> "";
+                                },
+                                trial);
+                row.add(Quantity.count(trial.runs()));
+                rows.add(row);
+            }
+            return rows.size() == 1 ? List.of() : Columns.aligned(rows);
+        }
         rows.add(row("current", tuning.today()));
         choice.chosen()
                 .filter(best -> best != tuning.today())

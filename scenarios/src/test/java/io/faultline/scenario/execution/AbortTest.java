@@ -10,6 +10,7 @@ import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.report.Result;
 import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Metrics;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
@@ -305,7 +306,7 @@ class AbortTest {
         int late = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             var random = new Random(seed);
-            for (var metric : Metric.all()) {
+            for (var metric : Metrics.values()) {
                 var thresholds = threshold(metric, random);
                 var scenario = random(seed, thresholds);
                 var outcome = Run.of(scenario, "replay", "test").result().outcome();

@@ -1,0 +1,94 @@
+package io.faultline.report.chart;
+
+import io.faultline.report.chart.Axes.Label;
+
+import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
+import org.jfree.chart.ui.RectangleInsets;
+import org.jfree.data.xy.XYSeries;
+import org.jfree.data.xy.XYSeriesCollection;
+
+import java.awt.BasicStroke;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/// Plots a metric against the values of a tuned setting, and marks the current and the best value.
+///
+/// @param points in the order of the values, which are drawn at equal distances
+/// @param bound the goal for the metric, if it has one
+public record SettingCurve(String title, Scale scale, List<Point> points, OptionalDouble bound) {
+
+    private static final int WIDTH = 420;
+    private static final int HEIGHT = 260;
+    private static final int LINES = 5;
+    private static final int MOST_LABELS = 7;
+    private static final double MARGIN = 0.08;
+
+    /// The metric at one value of the setting.
+    public record Point(String label, double value, Tradeoff.Role role) {}
+
+    public SettingCurve {
+        points = List.copyOf(points);
+    }
+
+    /// The figure as an `svg` element.
+    public String svg() {
+        double last = Math.max(1, points.size() - 1);
+        double high = points.stream().mapToDouble(Point::value).max().orElse(0);
+        high = Math.max(high, bound.orElse(0));
+        high = high > 0 ? high : 1;
+        var domain =
+                Axes.labelled(-last * MARGIN / 2, last * (1 + 2 * MARGIN), labels(), Ink.MUTED);
+        domain.setInverted(false);
+        double top = high * (1 + 2 * MARGIN);
+        var range = Axes.labelled(-high * MARGIN, top, Axes.steps(0, top, LINES, scale), Ink.MUTED);
+        range.setInverted(false);
+        var plot = Axes.plot(domain, range);
+        plot.setRangeGridlinesVisible(true);
+        plot.setInsets(new RectangleInsets(8, 0, 0, 8));
+        double above = high * MARGIN;
+        bound.ifPresent(at -> {
+            double left = domain.getLowerBound();
+            plot.addAnnotation(
+                    Mark.line(left, at, domain.getUpperBound(), at, Ink.TEXT, 1.5f, 6, 4));
+            plot.addAnnotation(Mark.text(left, at + above, "goal", Ink.TEXT, 2));
+        });
+
+        var data = new XYSeriesCollection();
+        var renderer = new XYLineAndShapeRenderer(false, true);
+        renderer.setDrawOutlines(false);
+        var line = new XYSeries("line");
+        data.addSeries(line);
+        renderer.setSeriesLinesVisible(0, true);
+        renderer.setSeriesStroke(0, new BasicStroke(2));
+        style(renderer, 0, Tradeoff.Role.FRONT);
+        for (int i = 0; i < points.size(); i++) {
+            var point = points.get(i);
+            line.add(i, point.value());
+            if (point.role() == Tradeoff.Role.TODAY || point.role() == Tradeoff.Role.BEST) {
+                var marked = new XYSeries(point.role());
+                marked.add(i, point.value());
+                style(renderer, data.getSeriesCount(), point.role());
+                data.addSeries(marked);
+                plot.addAnnotation(
+                        Mark.text(i, point.value() + above, point.role().meaning(), Ink.TEXT, 2));
+            }
+        }
+        plot.setDataset(data);
+        plot.setRenderer(renderer);
+        return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
+    }
+
+    private static void style(XYLineAndShapeRenderer renderer, int series, Tradeoff.Role role) {
+        renderer.setSeriesPaint(series, role.ink().paint());
+        renderer.setSeriesShape(series, role.shape());
+    }
+
+    private List<Label> labels() {
+        var labels = new ArrayList<Label>();
+        for (int i = 0; i < points.size(); i += Math.ceilDiv(points.size(), MOST_LABELS)) {
+            labels.add(new Label(i, points.get(i).label()));
+        }
+        return labels;
+    }
+}

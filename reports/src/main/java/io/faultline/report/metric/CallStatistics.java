@@ -1,0 +1,83 @@
+package io.faultline.report.metric;
+
+import io.faultline.report.metric.TimedCall.Ending;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Computes the metrics of client calls. All metrics of a run share one instance, so its history is
+/// read once, and again only if the run has continued.
+final class CallStatistics {
+
+    private List<TimedCall> calls = List.of();
+    private int entriesRead = -1;
+
+    /// The calls of the selected clients and operations, in any phase.
+    private Stream<TimedCall> selected(Sieve sieve) {
+        var trace = sieve.trace();
+        if (entriesRead != trace.size()) {
+            entriesRead = trace.size();
+            calls = TimedCall.in(trace, sieve.end(), sieve.isOver());
+        }
+        return calls.stream()
+                .filter(call -> sieve.is(Tag.NODE, call.client()))
+                .filter(call -> sieve.is(Tag.OPERATION, call.operation()));
+    }
+
+    /// A call belongs to the phase of its invocation, so one that hangs cannot leave that phase.
+    Stream<TimedCall> invoked(Sieve sieve) {
+        return selected(sieve).filter(call -> sieve.takes(call.from()));
+    }
+
+    Samples latency(Sieve sieve) {
+        var samples = new Samples();
+        invoked(sieve).forEach(call -> samples.add(call.until().nanos() - call.from().nanos()));
+        return samples;
+    }
+
+    Tally count(Sieve sieve, Ending ending) {
+        return new Tally(invoked(sieve).filter(call -> call.ending() == ending).count());
+    }
+
+    Ratio errors(Sieve sieve) {
+        long failed = count(sieve, Ending.FAILED).count();
+        return new Ratio(failed, failed + count(sieve, Ending.ANSWERED).count());
+    }
+
+    /// The periods in which any call is waiting, divided at each response.
+    Samples gaps(Sieve sieve) {
+        var responses = new TreeSet<Long>();
+        selected(sieve)
+                .filter(call -> call.ending() == Ending.ANSWERED)
+                .forEach(call -> responses.add(call.until().nanos()));
+        var gaps = new Samples();
+        long from = 0;
+        long until = 0;
+        for (var call : selected(sieve).toList()) {
+            if (call.from().nanos() > until) {
+                divide(from, until, responses.subSet(from, until), sieve, gaps);
+                from = call.from().nanos();
+            }
+            until = Math.max(until, call.until().nanos());
+        }
+        divide(from, until, responses.subSet(from, until), sieve, gaps);
+        return gaps;
+    }
+
+    private static void divide(
+            long from, long until, Iterable<Long> responses, Sieve sieve, Samples gaps) {
+        long start = from;
+        for (long response : responses) {
+            add(sieve.overlap(start, response), gaps);
+            start = response;
+        }
+        add(sieve.overlap(start, until), gaps);
+    }
+
+    private static void add(long nanos, Samples gaps) {
+        if (nanos > 0) {
+            gaps.add(nanos);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.faultline.report.metric;
+
+import static io.faultline.report.metric.Measure.count;
+import static io.faultline.report.metric.Measure.latency;
+import static io.faultline.report.metric.Measure.share;
+
+import io.faultline.model.Kind;
+import io.faultline.model.Sought;
+import io.faultline.model.observation.ProgramObserved.Printed;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The metrics that only runs of programs have. All but `lines.printed` are computed from the calls
+/// that clients print.
+public enum ProgramMetrics implements Metric {
+    CLIENT_LATENCY(
+            "time from a program's call until its response. A failed call counts as if it were"
+                    + " retried: until the client's next call of that operation succeeds. A call"
+                    + " that never returns counts until its client or the run ends",
+            latency(Tag.OF_CALL, sieve -> () -> sieve.calls().latency(sieve))),
+    SUCCESS_GAP(
+            "time during which programs wait for a response, or retry failed calls, and no call"
+                    + " succeeds; its maximum is the longest outage. Excludes idle time",
+            latency(Tag.OF_CALL, sieve -> () -> sieve.calls().gaps(sieve))),
+    ERROR_RATE(
+            "fraction of programs' calls that were refused, had no answer, or had been pending for"
+                    + " 10 s or more when their client or the run ended",
+            share(Tag.OF_CALL, sieve -> () -> sieve.calls().errors(sieve))),
+    LINES_PRINTED(
+            "lines that programs printed; measured only if a threshold, goal or cost names it",
+            count(List.of(Tag.DURING, Tag.NODE, Tag.LINE), ProgramMetrics::lines));
+
+    private final String key = Kind.name(this).replace('-', '.');
+    private final String description;
+    private final Measure<?> measure;
+
+    ProgramMetrics(String description, Measure<?> measure) {
+        this.description = description;
+        this.measure = measure;
+    }
+
+    /// The metrics of client calls, two of which the model has too.
+    public static List<Metric> ofCalls() {
+        return List.of(
+                CLIENT_LATENCY,
+                SUCCESS_GAP,
+                ERROR_RATE,
+                Metrics.REQUESTS_ANSWERED,
+                Metrics.REQUESTS_FAILED);
+    }
+
+    /// All metrics that describe what programs do.
+    public static List<Metric> available() {
+        return Stream.concat(ofCalls().stream(), Stream.of(LINES_PRINTED)).toList();
+    }
+
+    private static Supplier<Tally> lines(Sieve sieve) {
+        var count = new long[1];
+        Predicate<String> isMeant = sieve.value(Tag.LINE).map(Sought::meant).orElse(_ -> true);
+        sieve.course()
+                .on(Printed.class)
+                .then((entry, printed) -> {
+                    if (sieve.takes(entry)
+                            && sieve.is(Tag.NODE, entry.actor())
+                            && isMeant.test(printed.line())) {
+                        count[0]++;
+                    }
+                });
+        return () -> new Tally(count[0]);
+    }
+
+    @Override
+    public String key() {
+        return key;
+    }
+
+    @Override
+    public String description() {
+        return description;
+    }
+
+    @Override
+    public Family family() {
+        return measure.family();
+    }
+
+    @Override
+    public List<Tag> tags() {
+        return measure.tags();
+    }
+
+    @Override
+    public Supplier<? extends Measurement> measure(Sieve sieve) {
+        return measure.begin().apply(sieve);
+    }
+}

@@ -1,0 +1,127 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientCall.Status;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// A client's call, with the time for which it left the client without a response.
+///
+/// Omitting failed calls, or counting only the instant that a refusal takes, would make an outage
+/// look fast. So a failed call lasts until a retry would have returned.
+///
+/// @param until the response to the call or to its retry; without one, when the client gave up
+record TimedCall(String client, String operation, SimTime from, SimTime until, Ending ending) {
+
+    /// A call that is cut off after waiting this long has failed; a younger one may be healthy.
+    private static final Duration HUNG = Duration.ofSeconds(10);
+
+    /// How a call ended.
+    enum Ending {
+        ANSWERED,
+        FAILED,
+        /// The client or the run ended first.
+        CUT_OFF
+    }
+
+    /// The calls of a run, in order of invocation.
+    ///
+    /// @param now how far the run has got
+    /// @param isOver whether it ends there; otherwise no duration exceeds its final value
+    static List<TimedCall> in(Trace trace, SimTime now, boolean isOver) {
+        var calls = ClientCall.in(trace);
+        var timer = new CallTimer(trace, now, isOver);
+        calls.forEach(timer::add);
+        return calls.stream().map(timer::timed).toList();
+    }
+
+    /// One client's calls of one operation, which stand in for each other's retries.
+    private static final class Series {
+
+        private final NavigableMap<Integer, SimTime> responses = new TreeMap<>(); // by invocation
+        private SimTime lastAttempt = SimTime.ZERO;
+    }
+
+    private static final class CallTimer {
+
+        private final Trace trace;
+        private final SimTime now;
+        private final boolean isOver;
+        private final Map<List<String>, Series> series = new HashMap<>(); // never iterated
+        private SimTime lastResponse = SimTime.ZERO;
+
+        CallTimer(Trace trace, SimTime now, boolean isOver) {
+            this.trace = trace;
+            this.now = now;
+            this.isOver = isOver;
+        }
+
+        void add(ClientCall call) {
+            var own = series(call);
+            own.lastAttempt = later(own.lastAttempt, end(call));
+            if (call.status() == Status.OK) {
+                own.responses.put(call.begin(), end(call));
+                lastResponse = later(lastResponse, end(call));
+            }
+        }
+
+        TimedCall timed(ClientCall call) {
+            var from = trace.get(call.begin()).time();
+            var until = end(call);
+            var ending = Ending.ANSWERED;
+            if (call.status() != Status.OK) {
+                ending = Ending.FAILED;
+                if (!isCutOff(call)) {
+                    until = retried(call);
+                } else if (until.isBefore(from.plus(HUNG)) || call.end().isEmpty() && !isOver) {
+                    ending = Ending.CUT_OFF;
+                }
+            }
+            return new TimedCall(call.client(), call.operation(), from, until, ending);
+        }
+
+        /// A client that exits with an error during a call has given up on it.
+        private boolean isCutOff(ClientCall call) {
+            return call.end()
+                    .map(entry -> trace.get(entry).what())
+                    .map(what ->
+                            what instanceof NodeCrashed
+                                    || what instanceof ProgramExited(int code) && code == 0)
+                    .orElse(true);
+        }
+
+        /// Without a successful retry, the wait lasts to the end of the run, unless the operation
+        /// worked earlier and the client merely stopped calling it while the service went on.
+        private SimTime retried(ClientCall failed) {
+            var own = series(failed);
+            var retry = own.responses.higherEntry(failed.end().orElseThrow());
+            if (retry != null) {
+                return retry.getValue();
+            }
+            boolean hasStopped = !own.responses.isEmpty() && lastResponse.isAfter(own.lastAttempt);
+            return hasStopped || !isOver ? own.lastAttempt : now;
+        }
+
+        private Series series(ClientCall call) {
+            return series.computeIfAbsent(
+                    List.of(call.client(), call.operation()), _ -> new Series());
+        }
+
+        private SimTime end(ClientCall call) {
+            return call.end().map(entry -> trace.get(entry).time()).orElse(now);
+        }
+
+        private static SimTime later(SimTime one, SimTime other) {
+            return other.isAfter(one) ? other : one;
+        }
+    }
+}

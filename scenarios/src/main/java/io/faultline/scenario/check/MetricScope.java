@@ -1,0 +1,47 @@
+package io.faultline.scenario.check;
+
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Metrics;
+import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.scenario.format.Bindings;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Tells the metrics of programs from those of the model. A metric of the wrong kind would measure
+/// nothing, and a count of nothing would pass for zero.
+public final class MetricScope {
+
+    private MetricScope() {}
+
+    /// Whether a scenario has programs, even if some of their settings are invalid.
+    static boolean hasPrograms(Bindings bindings) {
+        return bindings.all(String.class).stream()
+                .anyMatch(it -> it.path().startsWith("programs."));
+    }
+
+    /// Why a system does not have a metric; empty if it has.
+    ///
+    /// @param ofPrograms whether the system consists of programs, and has no shards
+    public static Optional<String> mismatch(Metric metric, boolean ofPrograms) {
+        if (!ofPrograms && metric instanceof ProgramMetrics) {
+            return Optional.of(
+                    "'%s' is measured only in scenarios with programs and without shards; see 'faultline help metrics'"
+                            .formatted(metric.key()));
+        }
+        var available = ProgramMetrics.available();
+        if (ofPrograms
+                && metric instanceof Metrics
+                && !available.contains(metric)
+                && !ActorsAlone.isMeasured(metric.key())) {
+            return Optional.of(
+                    "'%s' is not measured for programs; use one of %s"
+                            .formatted(
+                                    metric.key(),
+                                    available.stream()
+                                            .map(Metric::key)
+                                            .collect(Collectors.joining(", "))));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,74 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.model.Changed;
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.scenario.Condition;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.check.MetricScope;
+import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.sweep.Sweep;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Makes the runs of a tuning measure its goals and costs. A run measures a tagged metric only if a
+/// threshold names it, so each gets a threshold that cannot be violated.
+public final class MeasuredCells {
+
+    private MeasuredCells() {}
+
+    /// The cells with the thresholds that they lack.
+    ///
+    /// @param current the scenario before any setting is varied
+    /// @throws IllegalArgumentException if the scenario does not have one of the metrics or tags
+    public static Sweep.Plan of(Sweep.Plan plan, Scenario current, List<Figure> figures) {
+        var parts = figures.stream().map(figure -> Part.parse(figure.metric())).toList();
+        for (var part : parts) {
+            var mismatch = MetricScope.mismatch(part.metric(), Judge.frame(current).ofPrograms());
+            if (mismatch.isPresent()) {
+                throw new IllegalArgumentException(mismatch.get());
+            }
+        }
+        var named = current.thresholds().keySet().stream().map(Judge::part).toList();
+        var missing =
+                parts.stream()
+                        .filter(it -> !it.isWhole() || it.metric() == ProgramMetrics.LINES_PRINTED)
+                        .filter(it -> !named.contains(it))
+                        .toList();
+        if (missing.isEmpty()) {
+            return plan;
+        }
+        var cells = plan.cells().stream().map(cell -> measuring(missing, cell)).toList();
+        return Changed.in(plan, "cells", cells);
+    }
+
+    private static Sweep.Cell measuring(List<Part> parts, Sweep.Cell cell) {
+        if (cell.isSkipped()) {
+            return cell;
+        }
+        var scenario = parse(cell.scenario());
+        var thresholds = new LinkedHashMap<>(scenario.thresholds());
+        for (var part : parts) {
+            var always = Condition.of(part.metric().isLatency() ? "count>=0" : ">=0");
+            thresholds.putIfAbsent(part.name(), List.of(always));
+        }
+        var text = ScenarioWriter.write(Changed.in(scenario, "thresholds", thresholds));
+        try {
+            parse(text);
+        } catch (ScenarioException e) {
+            throw new IllegalArgumentException(e.problems().getFirst().message(), e);
+        }
+        return Changed.in(cell, "scenario", text);
+    }
+
+    private static Scenario parse(String text) {
+        return new ScenarioParser(Judge.VOCABULARY).parse(new Source("cell", text), Map.of());
+    }
+}

@@ -1,0 +1,56 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.chart.SettingCurve;
+import io.faultline.report.html.Html;
+import io.faultline.scenario.compare.Figure;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The part of `tune.html` that plots each goal and cost against the only varied setting.
+record SettingCurves(TuningReport report, Tuning tuning) {
+
+    /// Whether a single setting of programs was measured at several values.
+    boolean areDrawn() {
+        return tuning.plan().ofPrograms()
+                && tuning.today().cell().values().size() == 1
+                && report.byValue().size() > 1;
+    }
+
+    void write(Html html) {
+        var setting = tuning.today().cell().values().firstEntry().getKey();
+        CampaignHtml.section("Trade-offs", html);
+        html.raw("<div class=\"grid pair\">\n");
+        report.judged().forEach(figure -> curve(figure, setting, html));
+        html.raw("</div>\n");
+    }
+
+    private void curve(Figure figure, String setting, Html html) {
+        var points = new ArrayList<SettingCurve.Point>();
+        for (var trial : report.byValue()) {
+            var label = trial.cell().values().get(setting);
+            trial.value(figure)
+                    .ifPresent(value ->
+                            points.add(new SettingCurve.Point(label, value, report.role(trial))));
+        }
+        if (points.isEmpty()) {
+            return;
+        }
+        List<Goal> goals =
+                tuning.plan().goals().stream().filter(it -> it.figure().equals(figure)).toList();
+        var bound = goals.stream().mapToDouble(goal -> goal.threshold().bound()).findFirst();
+        var title = figure.name() + " by " + setting;
+        html.raw("<figure class=\"card\"><figcaption>");
+        html.element("h3", title);
+        html.element(
+                "p",
+                (goals.isEmpty() ? "" : "Goal: " + goals.getFirst().threshold().text() + ". ")
+                        + (tuning.today().isCounted(figure)
+                                ? "Mean per run."
+                                : "All runs of a value are pooled."));
+        html.raw("</figcaption>");
+        html.raw(new SettingCurve(title, TuningReport.scale(figure), points, bound).svg());
+        html.raw("</figure>\n");
+    }
+}
