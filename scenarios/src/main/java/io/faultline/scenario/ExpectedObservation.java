@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.observation.Observed;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.course.Aside;
 import io.faultline.scenario.format.Inline;
@@ -12,11 +13,14 @@ import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Span;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Something that must be observed: at a time, between two times or at any time; at least once, or
 /// as often as said, which may be never.
@@ -48,23 +52,52 @@ public record ExpectedObservation(
 
     /// Whether a trace has what was expected, and if not, what it has instead.
     public Finding judge(Trace trace, Phases phases) {
-        var matching = trace.stream().filter(entry -> matches(entry, phases)).toList();
-        boolean held = count.map(n -> n == matching.size()).orElse(!matching.isEmpty());
+        var matching = matching(trace, entry -> matches(entry, phases));
+        boolean held = count.map(n -> n == matching.size()).orElse(matching.size() > 0);
         var name = name(phases);
-        int allowed = count.orElse(Integer.MAX_VALUE);
-        if (matching.size() > allowed && matching.get(allowed).what() instanceof Printed) {
+        var excess = matching.excess().filter(entry -> entry.what() instanceof Printed);
+        if (excess.isPresent()) {
             return new Finding(
                     false,
                     name,
-                    name + ", " + quoted(matching, allowed),
+                    name + ", " + quoted(excess.get(), matching),
                     Optional.of(SimTime.ZERO),
-                    OptionalInt.of(matching.get(allowed).index()));
+                    OptionalInt.of(excess.get().index()));
         }
         var text =
                 held
                         ? name + ", as expected"
                         : "expected " + name + ", but " + seen(trace, matching, phases);
-        return new Finding(held, name, text, settled(matching.size(), phases));
+        var witness =
+                matching.excess().stream()
+                        .filter(entry -> entry.what() instanceof ProgramObserved)
+                        .mapToInt(Trace.Entry::index)
+                        .findFirst();
+        return new Finding(held, name, text, settled(matching.size(), phases), witness);
+    }
+
+    /// What is kept of the matching entries, which may be millions of lines.
+    ///
+    /// @param excess the first beyond the expected number
+    private record Matching(int size, List<Trace.Entry> first, Optional<Trace.Entry> excess) {}
+
+    private Matching matching(Trace trace, Predicate<Trace.Entry> matches) {
+        int allowed = count.orElse(Integer.MAX_VALUE);
+        int size = 0;
+        var first = new ArrayList<Trace.Entry>();
+        var excess = Optional.<Trace.Entry>empty();
+        for (var entry : trace) {
+            if (matches.test(entry)) {
+                if (size < SHOWN) {
+                    first.add(entry);
+                }
+                if (size == allowed) {
+                    excess = Optional.of(entry);
+                }
+                size++;
+            }
+        }
+        return new Matching(size, first, excess);
     }
 
     /// Too many are too many at once, and one that was to be seen has been; else only time tells.
@@ -95,8 +128,7 @@ public record ExpectedObservation(
     }
 
     /// Quotes the first line beyond the allowed number.
-    private static String quoted(List<Trace.Entry> matching, int allowed) {
-        var entry = matching.get(allowed);
+    private static String quoted(Trace.Entry entry, Matching matching) {
         var line = entry.what().toString();
         return "%s printed \"%s\" at %s%s"
                 .formatted(
@@ -108,19 +140,19 @@ public record ExpectedObservation(
                         matching.size() == 1 ? "" : " (" + matching.size() + " matches in total)");
     }
 
-    private String seen(Trace trace, List<Trace.Entry> matching, Phases phases) {
-        if (!matching.isEmpty()) {
+    private String seen(Trace trace, Matching matching, Phases phases) {
+        if (matching.size() > 0) {
             return "there %s %s: %s"
                     .formatted(
                             matching.size() == 1 ? "was" : "were",
                             matching.size(),
                             times(matching));
         }
-        var elsewhere = trace.stream().filter(this::isIt).toList();
-        if (!elsewhere.isEmpty()) {
+        var elsewhere = matching(trace, this::isIt);
+        if (elsewhere.size() > 0) {
             return "it was observed " + times(elsewhere);
         }
-        var others = trace.stream().filter(this::isOfItsKind).toList();
+        var others = trace.stream().filter(this::isOfItsKind);
         return nearest(others, phases)
                 .map(entry -> "there was none; the closest match was " + described(entry))
                 .orElse("the run has no '" + pattern.name() + "' observation");
@@ -128,13 +160,12 @@ public record ExpectedObservation(
 
     /// Of the observations of this kind the one that has most of what was expected; of several such
     /// the one that is closest in time.
-    private Optional<Trace.Entry> nearest(List<Trace.Entry> others, Phases phases) {
+    private Optional<Trace.Entry> nearest(Stream<Trace.Entry> others, Phases phases) {
         long expected =
                 at.or(() -> between.map(Span::from)).map(t -> phases.at(t).nanos()).orElse(0L);
-        return others.stream()
-                .min(
-                        Comparator.comparingLong(this::disagreement)
-                                .thenComparingLong(e -> Math.abs(e.time().nanos() - expected)));
+        return others.min(
+                Comparator.comparingLong(this::disagreement)
+                        .thenComparingLong(e -> Math.abs(e.time().nanos() - expected)));
     }
 
     private long disagreement(Trace.Entry entry) {
@@ -148,10 +179,9 @@ public record ExpectedObservation(
                 + entry.time();
     }
 
-    private static String times(List<Trace.Entry> entries) {
+    private static String times(Matching entries) {
         var shown =
-                entries.stream()
-                        .limit(SHOWN)
+                entries.first().stream()
                         .map(entry -> entry.time().toString())
                         .collect(Collectors.joining(", ", "at ", ""));
         int more = entries.size() - SHOWN;

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 ///
 /// It is what a long run needs memory for. So beyond the first entries, which it keeps as they are,
 /// it has columns, 20 bytes an entry, and makes the entries anew for readers. There, equal
-/// observations that are made soon after each other are one object.
+/// observations that are made soon after each other are one object. [Lines of text][TextLine]
+/// beyond the first few megabytes are in a temporary file instead.
 public final class Trace implements Iterable<Trace.Entry> {
 
     /// The cause of an entry that nothing observed led to.
@@ -36,6 +37,12 @@ public final class Trace implements Iterable<Trace.Entry> {
     /// So many entries are kept as objects. Whatever judges a run reads each of them a hundred
     /// times, and most runs have no more.
     private static final int KEPT = 16 * BLOCK;
+
+    /// So many bytes of [TextLine]s stay in memory, so that most runs need no file.
+    private static final int KEPT_TEXT = 4 << 20;
+
+    /// The memory that a line takes beside its text.
+    private static final int PER_LINE = 128;
 
     private static final ClassValue<Set<Class<?>>> KINDS =
             new ClassValue<>() {
@@ -56,6 +63,10 @@ public final class Trace implements Iterable<Trace.Entry> {
     private int[] recentHashes; // so that an observation that differs is not fetched from memory
     private int size;
 
+    // An entry's slot in `kept` and `blocks` is its index without the spilled entries before it.
+    private SpilledLines spilled;
+    private long keptText;
+
     // Where the observations of each class are; the order of classes makes no difference.
     private final Map<Class<?>, BitSet> places = new HashMap<>();
     private Class<?> last; // most observations are of the same class as those before them
@@ -73,8 +84,8 @@ public final class Trace implements Iterable<Trace.Entry> {
             this(new long[BLOCK], new String[BLOCK], new Observation[BLOCK], new int[BLOCK]);
         }
 
-        Entry entry(int index) {
-            int at = index & BLOCK - 1;
+        Entry entry(int slot, int index) {
+            int at = slot & BLOCK - 1;
             return new Entry(index, new SimTime(times[at]), actors[at], whats[at], causes[at]);
         }
     }
@@ -96,13 +107,36 @@ public final class Trace implements Iterable<Trace.Entry> {
     }
 
     void append(Entry entry) {
+        if (!(entry.what() instanceof TextLine line && spill(entry, line))) {
+            keep(entry, slot(size));
+        }
         place(entry.what().getClass());
-        if (size < KEPT) {
+        size++;
+    }
+
+    /// @return false if there is still room for it in memory
+    private boolean spill(Entry entry, TextLine line) {
+        if (spilled == null) {
+            keptText += PER_LINE + line.line().length();
+            if (keptText <= KEPT_TEXT) {
+                return false;
+            }
+            spilled = new SpilledLines();
+        }
+        spilled.add(size, entry, line);
+        return true;
+    }
+
+    private int slot(int index) {
+        return spilled == null ? index : index - spilled.before(index);
+    }
+
+    private void keep(Entry entry, int slot) {
+        if (slot < KEPT) {
             kept.add(entry);
-            size++;
             return;
         }
-        int at = size & BLOCK - 1;
+        int at = slot & BLOCK - 1;
         if (at == 0) {
             blocks.add(new Block());
             if (recent == null) {
@@ -115,7 +149,6 @@ public final class Trace implements Iterable<Trace.Entry> {
         block.actors[at] = entry.actor();
         block.whats[at] = shared(entry.what());
         block.causes[at] = entry.cause();
-        size++;
     }
 
     /// An equal observation that was made before, if it is at hand.
@@ -136,11 +169,15 @@ public final class Trace implements Iterable<Trace.Entry> {
 
     public Entry get(int index) {
         Objects.checkIndex(index, size);
-        return index < KEPT ? kept.get(index) : block(index).entry(index);
+        if (spilled != null && spilled.has(index)) {
+            return spilled.get(index);
+        }
+        int slot = slot(index);
+        return slot < KEPT ? kept.get(slot) : block(slot).entry(slot, index);
     }
 
-    private Block block(int index) {
-        return blocks.get(index - KEPT >>> BLOCK_BITS);
+    private Block block(int slot) {
+        return blocks.get(slot - KEPT >>> BLOCK_BITS);
     }
 
     public List<Entry> entries() {
@@ -151,7 +188,6 @@ public final class Trace implements Iterable<Trace.Entry> {
     public Iterator<Entry> iterator() {
         return new Iterator<>() {
             private int next;
-            private Block block;
 
             @Override
             public boolean hasNext() {
@@ -163,13 +199,7 @@ public final class Trace implements Iterable<Trace.Entry> {
                 if (!hasNext()) {
                     throw new NoSuchElementException();
                 }
-                if (next < KEPT) {
-                    return kept.get(next++);
-                }
-                if ((next & BLOCK - 1) == 0) {
-                    block = block(next);
-                }
-                return block.entry(next++);
+                return get(next++);
             }
         };
     }
@@ -300,6 +330,9 @@ public final class Trace implements Iterable<Trace.Entry> {
     }
 
     private Observation what(int index) {
+        if (spilled != null) {
+            return get(index).what();
+        }
         return index < KEPT ? kept.get(index).what() : block(index).whats[index & BLOCK - 1];
     }
 

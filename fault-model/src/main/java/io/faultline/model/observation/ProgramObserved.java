@@ -2,6 +2,7 @@ package io.faultline.model.observation;
 
 import static io.faultline.model.observation.Sentence.Topic.TRUTH;
 
+import io.faultline.kernel.TextLine;
 import io.faultline.model.Definition;
 import io.faultline.model.observation.Observed.OfPart;
 
@@ -20,7 +21,12 @@ public sealed interface ProgramObserved extends OfPart {
 
     /// @param error whether it was to the output for errors
     @Definition("a program prints `line`; `error` is true if it went to standard error")
-    record Printed(String line, boolean error) implements ProgramObserved {
+    record Printed(String line, boolean error) implements ProgramObserved, TextLine {
+
+        @Override
+        public Printed withLine(String other) {
+            return new Printed(other, error);
+        }
 
         @Override
         public String toString() {
@@ -67,7 +73,13 @@ public sealed interface ProgramObserved extends OfPart {
     record ProgramHung(String why) implements ProgramObserved {}
 
     @Definition("the Antithesis SDK in a program writes the JSON line `line`")
-    record AntithesisOutput(String line) implements ProgramObserved {}
+    record AntithesisOutput(String line) implements ProgramObserved, TextLine {
+
+        @Override
+        public AntithesisOutput withLine(String other) {
+            return new AntithesisOutput(other);
+        }
+    }
 
     @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")

@@ -45,6 +45,8 @@ import java.util.stream.Stream;
             RunCommand.class,
             SearchCommand.class,
             ReplayCommand.class,
+            LogsCommand.class,
+            FilesCommand.class,
             SweepCommand.class,
             TuneCommand.class,
             CalibrateCommand.class,

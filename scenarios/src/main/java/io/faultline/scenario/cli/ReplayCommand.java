@@ -17,10 +17,10 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /// `faultline replay`: one run again, with a log of what happened.
 @Command(
@@ -147,15 +147,15 @@ final class ReplayCommand implements Callable<Integer> {
             throws IOException {
         var run = replay.run();
         boolean onlyDumps = debug.hasDumps() && from == null && to == null;
-        var lines = onlyDumps ? List.<Line>of() : lines(run.result().trace());
+        var lines = onlyDumps ? Stream.<Line>empty() : lines(run.result().trace());
         var out = spec.commandLine().getOut();
         if (json) {
             out.print(json(replay, lines, expected, differs));
             return;
         }
         out.println(run.result().scenario() + ", seed " + run.result().seed());
-        for (var line : lines) {
-            out.println(line);
+        for (var each = lines.iterator(); each.hasNext(); ) {
+            out.println(each.next());
             if (step) {
                 out.flush();
                 int key = System.in.read();
@@ -179,17 +179,16 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private List<Line> lines(Trace trace) {
+    private Stream<Line> lines(Trace trace) {
         return trace.stream()
                 .filter(entry -> from == null || !entry.time().isBefore(SimTime.of(from)))
                 .filter(entry -> to == null || !entry.time().isAfter(SimTime.of(to)))
                 .flatMap(entry ->
-                        Narration.inLog(entry.what()).map(said -> new Line(entry, said)).stream())
-                .toList();
+                        Narration.inLog(entry.what()).map(said -> new Line(entry, said)).stream());
     }
 
     private String json(
-            Replay replay, List<Line> lines, Optional<String> expected, boolean differs) {
+            Replay replay, Stream<Line> lines, Optional<String> expected, boolean differs) {
         var result = replay.run().result();
         var object =
                 new JsonObject()
@@ -201,7 +200,7 @@ final class ReplayCommand implements Callable<Integer> {
                         .with("same", expected.map(_ -> !differs))
                         .with("verdict", result.verdict().answer())
                         .with("exitCode", result.verdict().exitCode())
-                        .with("log", lines.stream().map(ReplayCommand::json));
+                        .with("log", lines.map(ReplayCommand::json));
         return (debug.hasDumps()
                         ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::json))
                         : object)

@@ -14,6 +14,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.FolderLock;
+import io.faultline.scenario.log.HostLogs;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignFolder;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -144,7 +146,12 @@ final class RunCommand implements Callable<Integer> {
                                 Results.folder(
                                         scenario.name(), result.fingerprint().substring(0, 12)));
         Files.createDirectories(results);
-        Report.writeAll(result, results, List.of(() -> write(scenario, results)));
+        Report.writeAll(
+                result,
+                results,
+                List.of(
+                        () -> HostLogs.write(result.trace(), run.remains().diskLosses(), results),
+                        () -> write(scenario, results)));
         if (run.failure().isPresent()) {
             var trace = new StringWriter();
             run.failure().get().printStackTrace(new PrintWriter(trace));
@@ -207,6 +214,10 @@ final class RunCommand implements Callable<Integer> {
         if (failure.getCause() instanceof UnsupportedInSimulation refusal) {
             err.println("faultline: " + Printable.of(refusal.getMessage()));
             return Exit.INVALID_SCENARIO;
+        }
+        if (failure.getCause() instanceof UncheckedIOException unwritten
+                && OwnCode.culprit(failure).isEmpty()) {
+            throw unwritten;
         }
         err.println(
                 OwnCode.culprit(failure)

@@ -17,6 +17,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -79,6 +80,15 @@ final class RunSource {
                             .formatted(now, then.equals(now) ? "also " + now : then, madeBy));
             return false;
         }
+    }
+
+    /// The directory that was named, if it has the results of exactly the run that is meant. The
+    /// scenario is not read, so its jars and sources need not exist any more.
+    Optional<Path> results() {
+        return recorded()
+                .filter(run -> run.fingerprint().isPresent() && !source.isChanged())
+                .map(run -> run.scenario().resolveSibling(""))
+                .filter(directory -> Files.exists(directory.resolve("result.json")));
     }
 
     Meant read() {

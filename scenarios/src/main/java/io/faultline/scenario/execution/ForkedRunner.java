@@ -11,6 +11,7 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.CacheEntry;
 import io.faultline.scenario.worker.AbandonedJobException;
+import io.faultline.scenario.worker.Job;
 import io.faultline.scenario.worker.WorkerPool;
 
 import java.io.IOException;
@@ -32,10 +33,14 @@ final class ForkedRunner implements Runner {
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
+        return run(RunJob.of(scenario, options), options);
+    }
+
+    private static SimulationOutput run(Job<SimulationOutput> job, Run.Options options) {
         try {
             return (options.isFresh() ? all().fresh() : all())
                     .run(
-                            RunJob.of(scenario, options),
+                            job,
                             options.watcher()::runs,
                             remains -> remains.failure().isEmpty() && !options.isFresh(),
                             remains -> remains.memory().isPresent());
@@ -46,7 +51,8 @@ final class ForkedRunner implements Runner {
 
     @Override
     public Trace traceUntil(Scenario scenario, SimTime until) {
-        return run(scenario, new Run.Options("", "")).trace();
+        var options = new Run.Options("", "");
+        return run(RunJob.of(scenario, options).until(until), options).trace();
     }
 
     @Override
@@ -109,6 +115,7 @@ final class ForkedRunner implements Runner {
             options.add("-XX:ReservedCodeCacheSize=256m");
             options.add("-Xlog:disable");
             options.add("-Xlog:all=error:stderr");
+            options.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
             options.add("-Djava.awt.headless=true");
             return options;
         } catch (IllegalStateException e) {

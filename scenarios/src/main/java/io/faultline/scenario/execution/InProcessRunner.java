@@ -53,6 +53,10 @@ public final class InProcessRunner implements Runner {
         var simulation = ready.simulation;
         var memory = new MemoryWatch(simulation);
         var hangs = new HangWatch(scenario, simulation, ready.world);
+        var output =
+                Optional.of(scenario)
+                        .filter(Inspection::isPossible)
+                        .map(_ -> new OutputLimit(simulation, scenario.limits()));
         var failure = Optional.<SimulationException>empty();
         Ended ended;
         try {
@@ -79,6 +83,7 @@ public final class InProcessRunner implements Runner {
                 ended.failed().stream().map(Threshold::toString).toList(),
                 failure,
                 memory.exhausted(),
+                output.flatMap(OutputLimit::exceeded),
                 ready.world.truth().partings(),
                 HostDisks.of(ready.world).losses(),
                 hangs.finish(ended.outcome()));

@@ -11,15 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Executes one run of programs in a dedicated worker JVM, with thread dumps or under a debugger.
+/// Executes one run of programs in a dedicated worker JVM, with thread dumps, a copy of files, or
+/// under a debugger.
 public final class Inspection {
 
     private final List<SimTime> dumpsAt;
     private final Optional<DebugServer> debugServer;
+    private final Optional<FileCopy> copy;
     private List<ThreadDump> dumps = List.of();
 
     /// @param dumpsAt the times of the thread dumps
     public Inspection(List<SimTime> dumpsAt, Optional<DebugServer> debugServer) {
+        this(dumpsAt, debugServer, Optional.empty());
+    }
+
+    /// One that only copies files.
+    public Inspection(FileCopy copy) {
+        this(List.of(), Optional.empty(), Optional.of(copy));
+    }
+
+    private Inspection(
+            List<SimTime> dumpsAt, Optional<DebugServer> debugServer, Optional<FileCopy> copy) {
+        this.copy = copy;
         this.dumpsAt = List.copyOf(dumpsAt);
         this.debugServer = debugServer;
     }
@@ -33,7 +46,10 @@ public final class Inspection {
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         var job =
                 new InspectionJob(
-                        RunJob.of(scenario, options), dumpsAt, debugServer.map(DebugServer::at));
+                        RunJob.of(scenario, options),
+                        dumpsAt,
+                        debugServer.map(DebugServer::at),
+                        copy);
         var jvmOptions = new ArrayList<>(ForkedRunner.options(System.getProperty("os.name")));
         debugServer.ifPresent(server -> jvmOptions.addAll(server.start()));
         try {

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 ///
 /// @param dumpsAt the times of the thread dumps
 /// @param debugAt the time at which a debugger takes over
-record InspectionJob(RunJob job, List<SimTime> dumpsAt, Optional<SimTime> debugAt)
+record InspectionJob(
+        RunJob job, List<SimTime> dumpsAt, Optional<SimTime> debugAt, Optional<FileCopy> copy)
         implements Job<InspectionJob.Output> {
 
     record Output(SimulationOutput simulation, List<ThreadDump> dumps) {}
@@ -33,6 +34,7 @@ record InspectionJob(RunJob job, List<SimTime> dumpsAt, Optional<SimTime> debugA
     public Output run(Consumer<Running> watcher) {
         var times = new ArrayList<>(dumpsAt);
         debugAt.ifPresent(times::add);
+        copy.map(FileCopy::at).ifPresent(times::add);
         var dumps = new ArrayList<ThreadDump>();
         var stops =
                 new Stops(
@@ -41,6 +43,7 @@ record InspectionJob(RunJob job, List<SimTime> dumpsAt, Optional<SimTime> debugA
                             if (dumpsAt.contains(now)) {
                                 dumps.add(ThreadDump.of(now, world));
                             }
+                            copy.filter(it -> it.at().equals(now)).ifPresent(it -> it.make(world));
                             if (debugAt.equals(Optional.of(now))) {
                                 DebuggerStop.reach();
                             }

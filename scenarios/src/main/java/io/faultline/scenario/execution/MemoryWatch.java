@@ -89,7 +89,7 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
                                 "%s, or allow more memory with FAULTLINE_JAVA_OPTS=-Xmx%sg"
                                         .formatted(cause, (long) Math.ceil(2 * memory / GIGABYTE)));
         for (var judgement : List.copyOf(judgements)) {
-            if (judgement.concern() == Concern.COMPLETION) {
+            if (judgement.concern() == Concern.COMPLETION && judgement.witness().isEmpty()) {
                 judgements.remove(judgement);
                 judgements.addFirst(
                         new Judgement(

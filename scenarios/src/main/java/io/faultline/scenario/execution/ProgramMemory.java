@@ -5,20 +5,14 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
-import io.faultline.kernel.Trace;
 import io.faultline.model.Changed;
-import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.text.Quantity;
 
 import java.lang.ref.SoftReference;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
-/// Ends a run whose programs fill the heap, with their objects or with their output, and finds out
-/// which program did.
+/// Ends a run whose programs fill the heap, and finds out which program did.
 ///
 /// All programs share one heap, so an `OutOfMemoryError` in one of them says nothing about that
 /// program, and what it observes afterwards is discarded.
@@ -28,23 +22,11 @@ final class ProgramMemory implements AutoCloseable {
     private static final int MEGABYTE = 1 << 20;
     private static final long HEAP = Runtime.getRuntime().maxMemory();
 
-    /// The bytes that a line takes beside its text, in the trace and on the way to the other JVM.
-    private static final int PER_LINE = 200;
-
-    /// How much of a flood is kept for the results.
-    private static final int KEPT = 8 * MEGABYTE;
-
     private final Simulation simulation;
-    private final Map<String, Output> outputs = new TreeMap<>();
 
     /// The JVM clears soft references before it throws an `OutOfMemoryError`, and with the options
     /// of this JVM at no other time. So this one tells of an error that a program catches, too.
     private final SoftReference<byte[]> reserve = new SoftReference<>(new byte[MEGABYTE]);
-
-    private long printed;
-
-    /// The size of the trace while little had been printed.
-    private int beforeFlood;
 
     /// The size of the trace when there was last known to be room.
     private volatile int beforeFull;
@@ -52,38 +34,13 @@ final class ProgramMemory implements AutoCloseable {
     private volatile boolean isFull;
     private volatile boolean isClosed;
 
-    /// What a program has printed.
-    private static final class Output {
-        private long lines;
-        private long characters;
-    }
-
     /// Watches a simulation from now on.
     public ProgramMemory(Simulation simulation) {
         this.simulation = simulation;
-        simulation.listen(this::count);
         // Builders make virtual threads in this JVM, which cannot run beside a program.
         var watchdog = new Thread(this::watch, "memory");
         watchdog.setDaemon(true);
         watchdog.start();
-    }
-
-    private void count(Trace.Entry entry) {
-        if (entry.what() instanceof Printed(var line, _)) {
-            var output = outputs.computeIfAbsent(entry.actor(), _ -> new Output());
-            output.lines++;
-            output.characters += line.length();
-            printed += line.length() + PER_LINE;
-            if (printed <= KEPT) {
-                beforeFlood = entry.index() + 1;
-            } else if (isFlooded()) {
-                simulation.stop();
-            }
-        }
-    }
-
-    private boolean isFlooded() {
-        return printed > Math.max(KEPT, HEAP / 4);
     }
 
     private void watch() {
@@ -106,37 +63,14 @@ final class ProgramMemory implements AutoCloseable {
     /// What the run has left, or the part of it that can be trusted if memory ended it. In that
     /// case, this JVM is of no further use.
     public SimulationOutput checked(SimulationOutput remains) {
-        if (isFlooded()) {
-            return cut(remains, beforeFlood, flood(remains.outcome().clock()));
-        }
         boolean isExhausted = reserve.get() == null;
         if (isExhausted
                 || isFull && remains.outcome().ending() == Outcome.Ending.INTERRUPTED
                 || remains.memory().isPresent()) {
             int trusted = isExhausted ? beforeFull : remains.trace().size();
-            return cut(
-                    remains,
-                    printed > KEPT ? Math.min(trusted, beforeFlood) : trusted,
-                    leak(remains.outcome().clock()));
+            return cut(remains, trusted, leak(remains.outcome().clock()));
         }
         return remains;
-    }
-
-    private String flood(SimTime now) {
-        var most =
-                Collections.max(
-                        outputs.entrySet(),
-                        Map.Entry.comparingByValue((a, b) ->
-                                Long.compare(
-                                        a.characters + a.lines * PER_LINE,
-                                        b.characters + b.lines * PER_LINE)));
-        return "%s printed %s (%s) by %s, more than a heap of %s can hold; lower its log level"
-                .formatted(
-                        most.getKey(),
-                        Quantity.count(most.getValue().lines, "line"),
-                        megabytes(most.getValue().characters),
-                        now,
-                        megabytes(HEAP));
     }
 
     private static String leak(SimTime now) {
@@ -165,8 +99,11 @@ final class ProgramMemory implements AutoCloseable {
             prefix.add(entry, entry.what());
             end = entry.time();
         }
+        var last = end;
         return Changed.in(
                 Changed.in(remains, "trace", prefix.trace(), "failure", Optional.empty()),
+                "diskLosses",
+                remains.diskLosses().stream().filter(it -> !it.time().isAfter(last)).toList(),
                 "outcome",
                 new Outcome(Outcome.Ending.STOPPED, end, remains.outcome().events()),
                 "memory",

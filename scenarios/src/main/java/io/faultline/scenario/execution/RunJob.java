@@ -2,6 +2,7 @@ package io.faultline.scenario.execution;
 
 import io.faultline.jdk.GuestJvm;
 import io.faultline.kernel.Agenda;
+import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Judge;
@@ -45,7 +46,23 @@ record RunJob(
 
     @Override
     public SimulationOutput run(Consumer<Running> watcher) {
-        var remains = simulate(watcher, Stops.none());
+        return run(watcher, Stops.none());
+    }
+
+    /// The same run up to and including a time.
+    Job<SimulationOutput> until(SimTime last) {
+        return new Prefix(this, last);
+    }
+
+    private record Prefix(RunJob job, SimTime last) implements Job<SimulationOutput> {
+        @Override
+        public SimulationOutput run(Consumer<Running> watcher) {
+            return job.run(watcher, Stops.endingAfter(last));
+        }
+    }
+
+    private SimulationOutput run(Consumer<Running> watcher, Stops stops) {
+        var remains = simulate(watcher, stops);
         // Or else a program may still be at work, and this JVM is given up.
         if (remains.failure().isEmpty() && remains.memory().isEmpty()) {
             GuestJvm.endAll();

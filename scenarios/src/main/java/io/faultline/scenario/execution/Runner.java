@@ -27,7 +27,7 @@ public sealed interface Runner permits InProcessRunner, ForkedRunner {
     /// @param scenario a scenario whose swarm faults are already generated
     SimulationOutput run(Scenario scenario, Run.Options options);
 
-    /// Returns a trace that covers a run at least until the given time.
+    /// Returns the trace of a run up to and including the given time.
     Trace traceUntil(Scenario scenario, SimTime until);
 
     /// Runs a scenario twice and compares the runs.

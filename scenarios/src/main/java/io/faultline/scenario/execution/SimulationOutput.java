@@ -26,6 +26,7 @@ import java.util.TreeMap;
 ///   itself
 /// @param failure the fault of our own that broke it down, if one did
 /// @param memory how memory was short, if that ended it
+/// @param flood who exceeded the output limit, if that ended it
 /// @param partings how the network was cut
 /// @param diskLosses what each power failure discarded from the disk of a program, in order
 /// @param dumps the thread dumps of programs that may hang
@@ -38,6 +39,7 @@ public record SimulationOutput(
         List<String> failed,
         Optional<SimulationException> failure,
         Optional<Shortage> memory,
+        Optional<String> flood,
         List<Parting> partings,
         List<DiskLoss> diskLosses,
         HangDumps dumps) {
@@ -58,6 +60,7 @@ public record SimulationOutput(
                 nothing.drawn(),
                 new Outcome(Outcome.Ending.INTERRUPTED, nothing.now(), 0),
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),

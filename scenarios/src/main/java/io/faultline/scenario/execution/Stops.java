@@ -9,6 +9,7 @@ import io.faultline.model.World;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
@@ -18,8 +19,15 @@ final class Stops {
 
     private final NavigableSet<SimTime> pending;
     private final BiConsumer<SimTime, World> inspect;
+    private final Optional<SimTime> last;
 
     Stops(Collection<SimTime> times, BiConsumer<SimTime, World> inspect) {
+        this(times, inspect, Optional.empty());
+    }
+
+    private Stops(
+            Collection<SimTime> times, BiConsumer<SimTime, World> inspect, Optional<SimTime> last) {
+        this.last = last;
         this.pending = new TreeSet<>(times);
         this.inspect = inspect;
     }
@@ -28,8 +36,17 @@ final class Stops {
         return new Stops(List.of(), (_, _) -> {});
     }
 
+    /// Ends the run after the events of a time.
+    static Stops endingAfter(SimTime last) {
+        return new Stops(List.of(), (_, _) -> {}, Optional.of(last));
+    }
+
     /// Like [Simulation#runUntil(SimTime)], but makes the stops on the way.
     Outcome runUntil(SimTime end, Simulation simulation, World world) {
+        if (last.filter(end::isAfter).isPresent()) {
+            var outcome = runUntil(last.get(), simulation, world);
+            return new Outcome(Ending.STOPPED, outcome.clock(), outcome.events());
+        }
         while (!pending.isEmpty() && !pending.first().isAfter(end)) {
             var stop = pending.removeFirst();
             if (stop.isAfter(simulation.now())) {

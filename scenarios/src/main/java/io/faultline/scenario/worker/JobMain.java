@@ -1,7 +1,5 @@
 package io.faultline.scenario.worker;
 
-import io.faultline.scenario.worker.Wire.Thrown;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -75,7 +73,7 @@ final class JobMain {
         try {
             done = new Done(job.run(this::watch), false);
         } catch (RuntimeException | Error e) {
-            done = new Done(new Thrown(e), true);
+            done = new Done(Wire.sendable(e), true);
         }
         synchronized (this) { // after which nothing is said of its progress
             running = null;

@@ -4,6 +4,7 @@ import io.faultline.kernel.Observation;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.SimulationException;
+import io.faultline.kernel.TextLine;
 import io.faultline.kernel.Trace;
 import io.faultline.model.runtime.UnsupportedInSimulation;
 
@@ -12,11 +13,16 @@ import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
+import java.io.Serial;
 import java.io.Serializable;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Optional;
 
 /// Sends values from one JVM to another: what Java can serialise, and also records, optional
@@ -55,7 +61,7 @@ final class Wire {
             return switch (value) {
                 case Sent sent -> sent;
                 case Optional<?> optional -> new Maybe(optional.orElse(null));
-                case Trace trace -> Entries.of(trace);
+                case Trace trace -> new Entries(trace);
                 case SimulationException broken -> Breakdown.of(broken);
                 case Record record when !(record instanceof Serializable) -> Parts.of(record);
                 default -> value;
@@ -151,33 +157,57 @@ final class Wire {
         }
     }
 
-    /// A trace, column by column.
-    private record Entries(long[] times, String[] actors, Observation[] whats, int[] causes)
-            implements Sent {
+    /// A trace, entry by entry. Both streams remember every object until the whole value is sent,
+    /// so the text of a [TextLine] travels as plain bytes.
+    private static final class Entries implements Sent {
+        @Serial private static final long serialVersionUID = 1;
 
-        static Entries of(Trace trace) {
-            int size = trace.size();
-            var entries =
-                    new Entries(
-                            new long[size], new String[size], new Observation[size], new int[size]);
+        private transient Trace trace;
+
+        Entries(Trace trace) {
+            this.trace = trace;
+        }
+
+        @Serial
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            var shared = new HashMap<Object, Object>(); // looked up, never iterated
+            out.writeInt(trace.size());
             for (var entry : trace) {
-                entries.times[entry.index()] = entry.time().nanos();
-                entries.actors[entry.index()] = entry.actor();
-                entries.whats[entry.index()] = entry.what();
-                entries.causes[entry.index()] = entry.cause();
+                out.writeObject(shared.computeIfAbsent(entry.actor(), it -> it));
+                if (entry.what() instanceof TextLine line) {
+                    var text = line.line().getBytes(StandardCharsets.UTF_8);
+                    out.writeObject(shared.computeIfAbsent(line.withLine(""), it -> it));
+                    out.writeInt(text.length);
+                    out.write(text);
+                } else {
+                    out.writeObject(entry.what());
+                }
+                out.writeLong(entry.time().nanos());
+                out.writeInt(entry.cause());
             }
-            return entries;
+        }
+
+        @Serial
+        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+            var retold = new Retelling();
+            int size = in.readInt();
+            for (int i = 0; i < size; i++) {
+                var actor = (String) in.readObject();
+                var what = (Observation) in.readObject();
+                if (what instanceof TextLine blank) {
+                    var text = new byte[in.readInt()];
+                    in.readFully(text);
+                    what = blank.withLine(new String(text, StandardCharsets.UTF_8));
+                }
+                var time = new SimTime(in.readLong());
+                retold.add(new Trace.Entry(i, time, actor, what, in.readInt()), what);
+            }
+            trace = retold.trace();
         }
 
         @Override
         public Object received() {
-            var retold = new Retelling();
-            for (int i = 0; i < times.length; i++) {
-                retold.add(
-                        new Trace.Entry(i, new SimTime(times[i]), actors[i], whats[i], causes[i]),
-                        whats[i]);
-            }
-            return retold.trace();
+            return trace;
         }
     }
 
@@ -193,13 +223,28 @@ final class Wire {
                     broken.event(),
                     broken.seed(),
                     broken.getMessage(),
-                    cause instanceof UnsupportedInSimulation ? cause : new Thrown(cause));
+                    sendable(cause));
         }
 
         @Override
         public Object received() {
             return new SimulationException(message, new SimTime(time), event, seed, cause);
         }
+    }
+
+    /// What is sent for an exception: itself, if the other JVM treats its kind specially.
+    static RuntimeException sendable(Throwable thrown) {
+        return switch (thrown) {
+            case UnsupportedInSimulation refusal -> refusal;
+            case UncheckedIOException failed
+                    when failed.getCause() instanceof FileSystemException it ->
+                    new UncheckedIOException(
+                            new FileSystemException(
+                                    it.getFile(),
+                                    null,
+                                    it.getReason() == null ? it.toString() : it.getReason()));
+            default -> new Thrown(thrown);
+        };
     }
 
     /// What was thrown in another JVM, as far as it can be said here.

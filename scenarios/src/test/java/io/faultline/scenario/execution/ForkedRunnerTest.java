@@ -1,12 +1,44 @@
 package io.faultline.scenario.execution;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.Judge;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
 
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
+import java.util.Map;
+
 class ForkedRunnerTest {
+
+    static class Counter {
+
+        public static void main(String[] args) throws InterruptedException {
+            for (int i = 0; ; i++) {
+                System.out.println(i);
+                Thread.sleep(1000);
+            }
+        }
+    }
+
+    @Test
+    void aTraceUntilATimeEndsThere() {
+        var text =
+                "{ apiVersion: faultline/v2, name: count, programs: { one: { main: \"%s\" } }, phases: { chaos: 1m } }"
+                        .formatted(Counter.class.getName().replace("$", "$$"));
+        var scenario =
+                new ScenarioParser(Judge.VOCABULARY).parse(new Source("count", text), Map.of());
+
+        var trace = new ForkedRunner().traceUntil(scenario, SimTime.of(Duration.ofMillis(2500)));
+
+        assertThat(trace.all(Printed.class).map(Printed::line)).containsExactly("0", "1", "2");
+    }
 
     @Test
     void otherOperatingSystemsAreRefusedWithARemedy() {

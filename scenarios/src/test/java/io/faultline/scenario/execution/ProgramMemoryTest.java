@@ -19,6 +19,7 @@ import java.util.List;
 /// Programs that fill a small heap, beside one that allocates more but keeps nothing.
 class ProgramMemoryTest {
 
+    private static final int VIOLATED = 1;
     private static final int INCONCLUSIVE = 2;
 
     private static final String SCENARIO =
@@ -32,7 +33,35 @@ class ProgramMemoryTest {
             expect: { observed: [{ count: 0, printed: { line: /OutOfMemory/ } }] }
             """;
 
+    /// Each expectation has to read every line; the last two fail.
+    private static final String CHATTY =
+            """
+            apiVersion: faultline/v2
+            name: chatty
+            programs: { shop: { main: "%s" } }
+            phases: { chaos: 20s }
+            expect:
+              observed:
+                - { count: 1000000, printed: { line: /order/ } }
+                - { count: 999999, printed: { line: /order/ } }
+                - { printed: { line: /refund/ } }
+            """;
+
     @TempDir private Path folder;
+
+    /// Prints 100 MB.
+    static class Chatty {
+
+        public static void main(String[] args) throws InterruptedException {
+            for (int i = 0; i < 1_000_000; i++) {
+                System.out.println(
+                        (i % 10 == 0 ? "WARN" : "DEBUG") + " order " + i + " " + "x".repeat(80));
+                if (i % 100 == 0) {
+                    Thread.sleep(1);
+                }
+            }
+        }
+    }
 
     static class Service {
 
@@ -42,7 +71,6 @@ class ProgramMemoryTest {
                 try {
                     switch (args[0]) {
                         case "leak" -> kept.add(new byte[1 << 16]);
-                        case "log" -> System.out.println("request ".repeat(1000));
                         default -> kept = new ArrayList<>(List.of(new byte[1 << 17]));
                     }
                 } catch (OutOfMemoryError e) {
@@ -61,7 +89,9 @@ class ProgramMemoryTest {
 
     @Test
     void aLeakIsInconclusiveAndNamesItsProgram() throws Exception {
-        assertThat(run("leak"))
+        var scenario = SCENARIO.formatted(Service.class.getName().replace("$", "$$"), "leak");
+
+        assertThat(run(scenario, "-Xmx192m", INCONCLUSIVE))
                 .containsPattern(
                         "culprit is out of memory at .*: it holds \\d+ MB .*"
                                 + " FAULTLINE_JAVA_OPTS=-Xmx");
@@ -70,18 +100,24 @@ class ProgramMemoryTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aLogFloodIsInconclusiveAndNamesItsProgram() throws Exception {
-        assertThat(run("log"))
-                .containsPattern("culprit printed .* lines .* FAULTLINE_JAVA_OPTS=-Xmx");
+    void aMillionLinesFitIntoASmallHeapAndLeaveNoTemporaryFile() throws Exception {
+        var scenario = CHATTY.formatted(Chatty.class.getName().replace("$", "$$"));
+
+        assertThat(run(scenario, "-Xmx64m", VIOLATED)).contains("order 999999", "1000000 matches");
+        try (var lines = Files.lines(folder.resolve("out/hosts/shop/start-1.stdout"))) {
+            assertThat(lines.count()).isEqualTo(1_000_000);
+        }
+        assertThat(folder.resolve("tmp")).isDirectoryNotContaining("glob:**.lines");
     }
 
-    private String run(String behaviour) throws IOException, InterruptedException {
-        var scenario = SCENARIO.formatted(Service.class.getName().replace("$", "$$"), behaviour);
+    private String run(String scenario, String heap, int code)
+            throws IOException, InterruptedException {
         var file = Files.writeString(folder.resolve("memory.yaml"), scenario);
         var process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx192m",
+                                heap,
+                                "-Djava.io.tmpdir=" + Files.createDirectory(folder.resolve("tmp")),
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
                                 "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
@@ -96,7 +132,7 @@ class ProgramMemoryTest {
                         .redirectErrorStream(true)
                         .start();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isEqualTo(INCONCLUSIVE);
+        assertThat(process.waitFor()).as(said).isEqualTo(code);
         assertThat(folder.resolve("out/report.html")).isNotEmptyFile();
         return said;
     }

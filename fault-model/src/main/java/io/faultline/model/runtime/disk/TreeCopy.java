@@ -1,5 +1,7 @@
 package io.faultline.model.runtime.disk;
 
+import io.faultline.jdk.Folder;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,8 +36,8 @@ final class TreeCopy {
     /// and not to those of this machine.
     private static Path target(Path root, Path link) throws IOException {
         var directory = Path.of("/").resolve(root.relativize(link.getParent()));
-        var relative =
-                directory.relativize(directory.resolve(Files.readSymbolicLink(link)).normalize());
+        var target = Folder.target(Files.readSymbolicLink(link).toString());
+        var relative = directory.relativize(directory.resolve(target).normalize());
         return relative.toString().isEmpty() ? Path.of(".") : relative;
     }
 

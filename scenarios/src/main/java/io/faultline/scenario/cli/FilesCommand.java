@@ -1,0 +1,191 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.cli.RunSource.Meant;
+import io.faultline.scenario.execution.FileCopy;
+import io.faultline.scenario.execution.Inspection;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.log.HostLogs;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+
+/// `faultline files`: the files of a host at a moment of a run.
+@Command(
+        name = "files",
+        description = {
+            "Replays a run and copies the files of a host, as they were at a virtual time or just"
+                    + " before and after a crash. SCENARIO is usually the results directory of a"
+                    + " run or search.",
+            "The exit code is 0, or 5 if the replay diverges from the recorded run."
+        },
+        mixinStandardHelpOptions = true)
+final class FilesCommand implements Callable<Integer> {
+
+    @Mixin private RunSource source;
+    @Mixin private ProgressOptions progress;
+
+    @Parameters(index = "1", paramLabel = "HOST", description = "The name of a program.")
+    private String host;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "Copies the files as the program saw them just before this virtual time,"
+                            + " including unsynced data.",
+            converter = Values.Length.class)
+    private Duration at;
+
+    @Option(
+            names = "--crash",
+            paramLabel = "N",
+            description =
+                    "Copies the files around the host's Nth power failure, into before/ and after/,"
+                            + " and prints what it discarded.")
+    private Integer crash;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "A new or empty directory. Default: a directory in out/SCENARIO/files.")
+    private Path directory;
+
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        checkOptions();
+        var meant = source.read();
+        check(meant.scenario());
+        var to = directory == null ? defaultDirectory(meant.scenario()) : directory;
+        Results.prepare(to);
+        if (directory == null) {
+            FileTree.empty(to);
+        }
+        // The copy is visible only once the replay is known to be the recorded run.
+        var part = to.resolve(UUID.randomUUID() + ".part");
+        try {
+            return copy(meant, part, to);
+        } finally {
+            if (Files.exists(part)) {
+                FileTree.empty(part);
+                Files.delete(part);
+            }
+        }
+    }
+
+    private void checkOptions() throws IOException {
+        if (at == null == (crash == null)) {
+            throw new Misuse("give either --at TIME or --crash N");
+        }
+        if (crash != null && crash < 1) {
+            throw new Misuse("--crash counts from 1; got " + crash);
+        }
+        if (directory != null && Files.isDirectory(directory) && !entries(directory).isEmpty()) {
+            throw new Misuse(directory + " is not empty; choose another directory with --out");
+        }
+    }
+
+    private void check(Scenario scenario) {
+        var hosts =
+                scenario.programs()
+                        .orElseThrow(() ->
+                                new Misuse(
+                                        "only programs have files, but %s has no 'programs'"
+                                                .formatted(scenario.name())))
+                        .hosts();
+        if (!hosts.contains(host)) {
+            throw new Misuse(
+                    "no program runs on a host '%s'%s"
+                            .formatted(Printable.of(host), Names.known(host, hosts)));
+        }
+        var end = scenario.latestEnd();
+        if (at != null && SimTime.of(at).isAfter(end)) {
+            throw new Misuse(
+                    "--at must not be later than the end of the run, %s; got %s"
+                            .formatted(end, SimTime.of(at)));
+        }
+    }
+
+    private Path defaultDirectory(Scenario scenario) {
+        var moment = at == null ? "crash-" + crash : "at-" + SimTime.of(at);
+        return Results.folder(
+                scenario.name(), "files", "seed-%s-%s-%s".formatted(scenario.seed(), host, moment));
+    }
+
+    private int copy(Meant meant, Path part, Path to) throws IOException {
+        var err = spec.commandLine().getErr();
+        var request =
+                at == null
+                        ? FileCopy.aroundCrash(host, crash, part)
+                        : FileCopy.atTime(host, SimTime.of(at), part);
+        Run run;
+        try (var watch = new Watch(meant.scenario().phases().end(), err, progress.gauge())) {
+            var options = new Run.Options(meant.command(), Version.text()).watchedBy(watch);
+            run = Run.of(meant.scenario(), options, new Inspection(request));
+            watch.silence();
+            if (watch.isInterrupted()) {
+                return Exit.INTERRUPTED;
+            }
+        }
+        if (run.failure().map(Throwable::getCause).orElse(null)
+                instanceof UncheckedIOException unwritten) {
+            throw unwritten;
+        }
+        if (meant.isLost(run.result(), err)) {
+            return Exit.NOT_REPEATABLE;
+        }
+        var out = spec.commandLine().getOut();
+        if (crash != null) {
+            out.print(HostLogs.text(loss(run)));
+        } else if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
+            throw new Misuse(
+                    "the run ended at %s, before it reached --at %s"
+                            .formatted(run.result().outcome().clock(), SimTime.of(at)));
+        }
+        for (var entry : entries(part)) {
+            Files.move(entry, to.resolve(entry.getFileName()));
+        }
+        out.println("files: " + to);
+        return Exit.OK;
+    }
+
+    private DiskLoss loss(Run run) {
+        var losses =
+                run.remains().diskLosses().stream().filter(it -> it.host().equals(host)).toList();
+        if (crash > losses.size()) {
+            throw new Misuse(
+                    "%s had %s in this run; got --crash %s. A kill or stop discards nothing: use --at"
+                            .formatted(
+                                    host, Quantity.count(losses.size(), "power failure"), crash));
+        }
+        return losses.get(crash - 1);
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        try (var entries = Files.list(directory)) {
+            return entries.toList();
+        }
+    }
+}

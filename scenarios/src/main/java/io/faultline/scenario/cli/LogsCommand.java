@@ -1,0 +1,187 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.text.Printable;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.execution.Inspection;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.log.HostLine;
+import io.faultline.scenario.log.HostLines;
+import io.faultline.scenario.log.RecordedLog;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/// `faultline logs`: what the programs of a run printed.
+@Command(
+        name = "logs",
+        description = {
+            "Prints the output of programs, with virtual times, faults and restarts. SCENARIO is"
+                    + " usually the results directory of a run. For a search, or a scenario file,"
+                    + " the seed is replayed.",
+            "The exit code is 0, or 5 if the replay diverges from the recorded run."
+        },
+        mixinStandardHelpOptions = true)
+final class LogsCommand implements Callable<Integer> {
+
+    @Mixin private RunSource source;
+    @Mixin private ProgressOptions progress;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Prints only the lines of this host, and the faults. Default: all hosts.")
+    private String host;
+
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            description =
+                    "Prints lines from this virtual time onwards. Default: the start of the run.",
+            converter = Values.Length.class)
+    private Duration from;
+
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            description = "Prints lines up to this virtual time. Default: the end of the run.",
+            converter = Values.Length.class)
+    private Duration to;
+
+    @Option(
+            names = "--grep",
+            paramLabel = "REGEX",
+            description =
+                    "Prints only lines whose text contains a match of this Java regular expression."
+                            + " Begin it with (?i) to ignore case.")
+    private String grep;
+
+    @Spec private CommandSpec spec;
+
+    private final SortedSet<String> hosts = new TreeSet<>();
+
+    /// Faults wait here until it is known that there is a log to print.
+    private final List<HostLine> pending = new ArrayList<>();
+
+    private Pattern pattern;
+    private boolean hasMatch;
+
+    @Override
+    public Integer call() throws IOException {
+        if (from != null && to != null && from.compareTo(to) > 0) {
+            throw new Misuse("--from must not be later than --to");
+        }
+        pattern = grep == null ? null : compiled();
+        var recorded = source.results().flatMap(RecordedLog::in);
+        if (recorded.isPresent()) {
+            recorded.get().read(this::read);
+        } else {
+            int code = replay();
+            if (code != Exit.OK) {
+                return code;
+            }
+        }
+        if (hosts.isEmpty()) {
+            throw noPrograms();
+        }
+        if (host != null && !hosts.contains(host)) {
+            throw new Misuse(
+                    "no program ran on a host '%s'%s"
+                            .formatted(Printable.of(host), Names.known(host, hosts)));
+        }
+        if (!hasMatch) {
+            progress.hint("faultline: no lines match");
+        }
+        return Exit.OK;
+    }
+
+    private Pattern compiled() {
+        try {
+            return Pattern.compile(grep);
+        } catch (PatternSyntaxException e) {
+            throw new Misuse(
+                    "--grep '%s' is not a regular expression: %s; escape special characters with \\"
+                            .formatted(Printable.of(grep), Printable.of(e.getDescription())));
+        }
+    }
+
+    private static Misuse noPrograms() {
+        return new Misuse(
+                "no program ran, so there are no logs; use 'faultline replay' to print the events"
+                        + " of a model");
+    }
+
+    private int replay() {
+        var meant = source.read();
+        if (!Inspection.isPossible(meant.scenario())) {
+            throw noPrograms();
+        }
+        var err = spec.commandLine().getErr();
+        Run run;
+        try (var watch = new Watch(meant.scenario().phases().end(), err, progress.gauge())) {
+            run = Run.of(meant.scenario(), meant.command(), Version.text(), watch);
+            watch.silence();
+            if (watch.isInterrupted()) {
+                return Exit.INTERRUPTED;
+            }
+        }
+        if (meant.isLost(run.result(), err)) {
+            return Exit.NOT_REPEATABLE;
+        }
+        HostLines.read(run.result().trace(), this::read);
+        var end = run.result().outcome().clock();
+        if (end.isBefore(meant.scenario().asRun(run.result().trace()).phases().end())) {
+            spec.commandLine().getOut().flush();
+            err.println(
+                    "faultline: the run ended early, at %s; for the reason: %s"
+                            .formatted(end, meant.command()));
+        }
+        return Exit.OK;
+    }
+
+    private void read(HostLine line) {
+        if (line.start() > 0) {
+            hosts.add(line.host());
+        }
+        if (matches(line)) {
+            pending.add(line);
+            hasMatch = true;
+        }
+        if (host == null ? !hosts.isEmpty() : hosts.contains(host)) {
+            pending.forEach(spec.commandLine().getOut()::println);
+            pending.clear();
+        }
+    }
+
+    private boolean matches(HostLine line) {
+        return (host == null || line.host().isEmpty() || line.host().equals(host))
+                && (from == null || !line.time().isBefore(SimTime.of(from)))
+                && (to == null || !line.time().isAfter(SimTime.of(to)))
+                && (pattern == null || isFound(line));
+    }
+
+    private boolean isFound(HostLine line) {
+        try {
+            return pattern.matcher(line.text()).find();
+        } catch (StackOverflowError _) {
+            throw new Misuse(
+                    "--grep is too complex for the long line at %s; repeat a character class such as [ab]* instead of a group"
+                            .formatted(line.time()));
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.TextLine;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Bytes;
+import io.faultline.model.Changed;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Limits;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Ends a run whose programs print more than `limits.output`. No line is ever dropped from a run
+/// that goes on, since a check might be looking for it.
+public final class OutputLimit {
+
+    private static final Bytes DEFAULT = new Bytes(1_000_000_000);
+
+    /// About what a line's time, host and stream take in the merged log.
+    private static final int PER_LINE = 40;
+
+    private final Simulation simulation;
+    private final Bytes limit;
+    private final Map<String, Output> outputs = new TreeMap<>();
+    private long total;
+    private SimTime last;
+
+    private static final class Output {
+        private long lines;
+        private long bytes;
+    }
+
+    /// Watches a simulation from now on.
+    OutputLimit(Simulation simulation, Limits limits) {
+        this.simulation = simulation;
+        this.limit = limits.output().orElse(DEFAULT);
+        simulation.listen(this::count);
+    }
+
+    private void count(Trace.Entry entry) {
+        if (entry.what() instanceof TextLine text) {
+            long bytes = text.line().length() + PER_LINE;
+            var output = outputs.computeIfAbsent(entry.actor(), _ -> new Output());
+            output.lines++;
+            output.bytes += bytes;
+            total += bytes;
+            last = entry.time();
+            if (total > limit.count()) {
+                simulation.stop();
+            }
+        }
+    }
+
+    /// Who exceeded the limit, with the remedy.
+    Optional<String> exceeded() {
+        if (total <= limit.count()) {
+            return Optional.empty();
+        }
+        var most =
+                Collections.max(
+                        outputs.entrySet(), Comparator.comparingLong(it -> it.getValue().bytes));
+        return Optional.of(
+                "the output limit of %s was reached at %s, after %s printed %s; lower its log level or raise limits.output"
+                        .formatted(
+                                limit,
+                                last,
+                                most.getKey(),
+                                Quantity.count(most.getValue().lines, "line")));
+    }
+
+    /// Has the check that the run was completed say why it was not.
+    public static void explain(List<Judgement> judgements, String exceeded) {
+        judgements.replaceAll(it ->
+                it.concern() == Concern.COMPLETION && it.witness().isEmpty()
+                        ? Changed.in(it, "finding", exceeded)
+                        : it);
+    }
+}

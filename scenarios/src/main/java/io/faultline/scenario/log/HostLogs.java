@@ -1,0 +1,176 @@
+package io.faultline.scenario.log;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.report.WholeFile;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.log.HostLine.Origin;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// Writes `hosts/` in the results of a run of programs: `merged.log`, and for each host
+/// `start-N.stdout`, `start-N.stderr` and `crash-N.txt`.
+public final class HostLogs implements Closeable {
+
+    private static final Pattern OURS =
+            Pattern.compile(
+                    "(merged\\.log|start-\\d+\\.std(out|err)|crash-\\d+\\.txt)(\\..*\\.part)?");
+
+    private final Path hosts;
+    private final LogFile merged;
+    private final Map<String, Start> running = new TreeMap<>();
+
+    private record Start(int number, LogFile out, LogFile err) {}
+
+    private HostLogs(Path hosts) throws IOException {
+        this.hosts = Files.createDirectories(hosts);
+        merged = new LogFile(hosts.resolve("merged.log"));
+    }
+
+    /// Replaces the logs of an earlier run. A model has none.
+    ///
+    /// @return the directory `hosts`
+    public static Path write(Trace trace, List<DiskLoss> losses, Path results) throws IOException {
+        var hosts = results.resolve("hosts");
+        removeEarlier(hosts);
+        if (!trace.has(ProgramStarted.class) && !trace.has(Printed.class)) {
+            return hosts;
+        }
+        try (var logs = new HostLogs(hosts)) {
+            HostLines.read(trace, logs::add);
+            for (var loss : losses) {
+                var name = "crash-" + loss.crash() + ".txt";
+                WholeFile.write(logs.directory(loss.host()).resolve(name), text(loss));
+            }
+            logs.finish();
+        }
+        return hosts;
+    }
+
+    /// Removes only files with our names: `--out` may be a directory with a `hosts` of the user's.
+    private static void removeEarlier(Path hosts) throws IOException {
+        if (!Files.isDirectory(hosts)) {
+            return;
+        }
+        List<Path> entries;
+        try (var tree = Files.walk(hosts.resolve("."), 2)) {
+            entries = tree.skip(1).toList();
+        }
+        boolean hasRemoved = false;
+        for (var entry : entries) {
+            if (OURS.matcher(entry.getFileName().toString()).matches()
+                    && !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(entry);
+                hasRemoved = true;
+                removeIfEmpty(entry.getParent());
+            }
+        }
+        if (hasRemoved) {
+            removeIfEmpty(hosts);
+        }
+    }
+
+    private static void removeIfEmpty(Path directory) throws IOException {
+        if (directory.endsWith(".") || Files.isSymbolicLink(directory)) {
+            return;
+        }
+        try (var entries = Files.list(directory)) {
+            if (entries.findAny().isPresent()) {
+                return;
+            }
+        }
+        Files.delete(directory);
+    }
+
+    /// A host's name as one element of a path. Only adapters can have names that need escapes.
+    private Path directory(String host) throws IOException {
+        var name = URLEncoder.encode(host, StandardCharsets.UTF_8).replace(".", "%2E");
+        return Files.createDirectories(hosts.resolve(name));
+    }
+
+    private void add(HostLine line) {
+        try {
+            merged.add(line.toString());
+            var start = line.start() == 0 ? null : start(line.host(), line.start());
+            if (line.origin() != Origin.EVENT) {
+                var file = line.origin() == Origin.STDERR ? start.err : start.out;
+                file.add(HostLine.stamp(line.time()) + " " + line.text());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Start start(String host, int number) throws IOException {
+        var start = running.get(host);
+        if (start != null && start.number == number) {
+            return start;
+        }
+        if (start != null) {
+            start.out.finish();
+            start.err.finish();
+        }
+        var directory = directory(host);
+        start =
+                new Start(
+                        number,
+                        new LogFile(directory.resolve("start-" + number + ".stdout")),
+                        new LogFile(directory.resolve("start-" + number + ".stderr")));
+        running.put(host, start);
+        return start;
+    }
+
+    private void finish() throws IOException {
+        for (var start : running.values()) {
+            start.out.finish();
+            start.err.finish();
+        }
+        merged.finish();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var start : running.values()) {
+            start.out.close();
+            start.err.close();
+        }
+        merged.close();
+    }
+
+    /// The list of what a crash discarded.
+    public static String text(DiskLoss loss) {
+        long count = loss.changes().size() + loss.omitted();
+        var text = new StringBuilder();
+        text.append(
+                "%s lost power at %s (crash %s), which discarded %s\n"
+                        .formatted(
+                                loss.host(),
+                                loss.time(),
+                                loss.crash(),
+                                count == 0 ? "nothing" : Quantity.count(count, "unsynced change")));
+        for (var change : loss.changes()) {
+            text.append(change.madeAt().map(HostLine::stamp).orElse("%15s".formatted("-")));
+            text.append(' ').append(Printable.of(change.toString())).append('\n');
+        }
+        if (loss.omitted() > 0) {
+            text.append(
+                    "not listed: %s; the first and the last of each file are\n"
+                            .formatted(Quantity.count(loss.omitted(), "change")));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,55 @@
+package io.faultline.scenario.log;
+
+import io.faultline.report.WholeFile;
+
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+
+/// A file that is written line by line. Like a [WholeFile], it gets its name only when it is
+/// complete.
+final class LogFile implements Closeable {
+
+    private final Path file;
+    private final Path part;
+    private final OutputStream stored;
+    private final OutputStream buffer;
+
+    LogFile(Path file) throws IOException {
+        this.file = file;
+        part = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
+        stored = Files.newOutputStream(part);
+        buffer = new BufferedOutputStream(stored);
+    }
+
+    void add(String line) throws IOException {
+        try {
+            buffer.write(line.getBytes(StandardCharsets.UTF_8));
+            buffer.write('\n');
+        } catch (IOException e) {
+            throw WholeFile.unwritten(file, e);
+        }
+    }
+
+    void finish() throws IOException {
+        try {
+            buffer.close();
+        } catch (IOException e) {
+            throw WholeFile.unwritten(file, e);
+        }
+        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /// Discards the file unless it is finished.
+    @Override
+    public void close() throws IOException {
+        stored.close();
+        Files.deleteIfExists(part);
+    }
+}

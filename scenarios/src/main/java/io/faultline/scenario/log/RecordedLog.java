@@ -1,0 +1,89 @@
+package io.faultline.scenario.log;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.SimTime;
+import io.faultline.model.Kind;
+import io.faultline.scenario.campaign.DamagedResults;
+import io.faultline.scenario.campaign.Fields;
+
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/// The merged log of a run as its `events.ndjson` has it, which every release has written.
+public final class RecordedLog {
+
+    private static final Map<String, Class<? extends Record>> KINDS =
+            HostLines.KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
+
+    private final Path file;
+
+    private RecordedLog(Path file) {
+        this.file = file;
+    }
+
+    /// The log in the results of a run, if they have one.
+    public static Optional<RecordedLog> in(Path results) {
+        return Stream.of("events.ndjson", "events.ndjson.gz")
+                .map(results::resolve)
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(RecordedLog::new);
+    }
+
+    /// @throws DamagedResults if the file cannot be read as events
+    public void read(Consumer<HostLine> reader) throws IOException {
+        var log = new HostLines(reader);
+        try (var stored = Files.newInputStream(file);
+                var bytes =
+                        file.toString().endsWith(".gz")
+                                ? new GZIPInputStream(stored, 1 << 16)
+                                : stored;
+                var lines =
+                        new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
+            long number = 1;
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                event(number++, line).ifPresent(it -> log.add(it.time, it.actor, it.what));
+            }
+        } catch (EOFException | ZipException _) {
+            throw new DamagedResults(file, "it cannot be decompressed");
+        }
+    }
+
+    private record Event(SimTime time, String actor, Observation what) {}
+
+    private Optional<Event> event(long number, String line) {
+        try {
+            var event = Fields.read(line);
+            return Optional.ofNullable(KINDS.get(event.text("kind")))
+                    .map(kind ->
+                            new Event(
+                                    new SimTime(event.number("t")),
+                                    event.text("actor"),
+                                    (Observation) components(event.fields("what")).as(kind)));
+        } catch (IllegalArgumentException _) {
+            throw new DamagedResults(file, "line " + number + " is not an event");
+        }
+    }
+
+    /// Undoes two abbreviations: a node is written as its name, and a first occurrence is left out.
+    private static Fields components(Fields what) {
+        var values = new LinkedHashMap<>(what.values());
+        values.computeIfPresent(
+                "node", (_, name) -> new Fields(new LinkedHashMap<>(Map.of("name", name))));
+        values.putIfAbsent("occurrence", 1L);
+        return new Fields(values);
+    }
+}

@@ -1,0 +1,75 @@
+package io.faultline.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/// A trace whose lines are in a file reads like one in memory.
+class SpilledLinesTest {
+
+    record Said(String line, boolean loud) implements TextLine {
+        @Override
+        public Said withLine(String other) {
+            return new Said(other, loud);
+        }
+    }
+
+    record Counted(int number) implements Observation {}
+
+    private final Trace trace = new Trace();
+    private final List<Trace.Entry> written = new ArrayList<>();
+
+    private void add(Observation what) {
+        int i = written.size();
+        written.add(new Trace.Entry(i, new SimTime(3L * i), "host " + i % 3, what, i / 2 - 1));
+        trace.append(written.getLast());
+    }
+
+    /// Has stretches without lines, lines longer than a page, and enough other entries for blocks.
+    private void write() {
+        var random = new Random(1);
+        for (int i = 0; i < 160_000; i++) {
+            if (i / 1000 % 10 == 9 || random.nextBoolean()) {
+                add(new Counted(i));
+            } else if (random.nextInt(5_000) == 0) {
+                add(new Said("long ".repeat(10_000), false));
+            } else {
+                add(new Said(i % 7 == 0 ? "" : "größe \uD83D\uDE00 \0 " + i, i % 5 == 0));
+            }
+        }
+    }
+
+    @Test
+    void everyWayOfReadingGivesWhatWasWritten() {
+        write();
+
+        assertThat(trace.entries()).isEqualTo(written);
+        assertThat(trace.entries().reversed()).isEqualTo(written.reversed());
+        assertThat(trace.stream().parallel().toList()).isEqualTo(written);
+        assertThat(trace.all(Counted.class).toList())
+                .isEqualTo(
+                        written.stream()
+                                .map(Trace.Entry::what)
+                                .filter(Counted.class::isInstance)
+                                .toList());
+        var lines = new ArrayList<Trace.Entry>();
+        trace.only(Said.class).forEach(lines::add);
+        assertThat(lines)
+                .isEqualTo(written.stream().filter(it -> it.what() instanceof Said).toList());
+    }
+
+    @Test
+    void onlyTheFirstLinesStayInMemoryAndTheOthersCanBeReadAtOnce() {
+        for (int i = 0; i < 5_000; i++) {
+            add(new Said("x".repeat(1_000) + i, false));
+            assertThat(trace.get(i)).isEqualTo(written.get(i));
+        }
+
+        assertThat(trace.get(0).what()).isSameAs(written.getFirst().what());
+        assertThat(trace.get(4_999).what()).isNotSameAs(written.getLast().what());
+    }
+}
