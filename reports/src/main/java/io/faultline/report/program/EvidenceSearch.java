@@ -113,9 +113,7 @@ final class EvidenceSearch {
 
     private static Optional<Anomaly> anomaly(Judgement check, Trace trace) {
         return HistoryCheck.named(check.name().replace(BREAKS, ""))
-                .flatMap(it ->
-                        it.check(trace).anomalies().stream()
-                                .min(Comparator.comparingInt(Anomaly::entry)));
+                .flatMap(it -> it.check(trace).anomalies().stream().findFirst());
     }
 
     /// The thread dump for a check that a hang can fail.

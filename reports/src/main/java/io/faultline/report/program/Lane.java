@@ -80,13 +80,13 @@ final class Lane {
                 "<div class=\"lane\"><span>%s</span><svg width=\"100%\" height=\"%s\" role=\"img\""
                         + " aria-label=\"%s\">",
                 name, height, name);
-        html.raw(scale + "<svg class=\"zoom\" overflow=\"visible\">");
+        html.raw("<svg class=\"zoom\" overflow=\"visible\">");
         html.raw(marks(end, budget));
         for (var time : cursor) {
             var x = percent(fraction(time, end));
             html.write("<line class=\"s-bad\" x1=\"%s\" x2=\"%s\" y2=\"%s\"/>", x, x, height);
         }
-        html.raw("</svg></svg></div>\n");
+        html.raw("</svg>" + scale + "</svg></div>\n");
     }
 
     private String marks(SimTime end, int budget) {
