@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.preset.Presets;
@@ -26,7 +27,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "init",
         description = {
-            "Writes a commented, ready-to-run scenario for your system, and prompts for any missing"
+            "Writes a ready-to-run scenario. In a Maven or Gradle project, it runs the project with"
+                + " its backing services and a client. Elsewhere, or with --like, --shards,"
+                + " --machines or --zones, it models your system and prompts for any missing"
                 + " options. With --program, writes a directory with an example Java service and"
                 + " client to replace with your code.",
             "For example: faultline init --like consul --shards 30 --machines 10 --zones 3"
@@ -36,13 +39,17 @@ final class InitCommand implements Callable<Integer> {
 
     private static final int SHARDS = 30;
     private static final int MACHINES = 10;
+    private static final int SEEDS = 100;
+    private static final int PROJECT_SEEDS = 20;
 
     private final Optional<BufferedReader> answers;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to write, which must not exist. Default: my-system.yaml.")
+            description =
+                    "The file to write, which must not exist. Default: faultline.yaml in a project,"
+                            + " otherwise my-system.yaml.")
     private Path file;
 
     @Option(
@@ -109,19 +116,22 @@ final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (file == null) {
-            file = Path.of(program ? "my-service" : "my-system.yaml");
+        boolean isModel = like != null || shards != null || machines != null || zones != null;
+        if (!program && !isModel) {
+            var scenario = file == null ? Path.of("faultline.yaml") : file;
+            var project = FirstProject.around(scenario);
+            if (project.isPresent() && project.get().write(unused(scenario), spec.commandLine())) {
+                return next(scenario, scenario, PROJECT_SEEDS);
+            }
         }
-        if (Files.exists(file)) {
-            throw new Misuse(file + " already exists and was not changed; choose another name");
-        }
+        file = unused(file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);
         if (program) {
-            if (like != null || shards != null || machines != null || zones != null) {
+            if (isModel) {
                 throw new Misuse(
                         "--program must not be combined with --like, --shards, --machines or"
                                 + " --zones, which apply only to modelled systems");
             }
-            return next(FirstProgram.write(file));
+            return next(file, FirstProgram.write(file), SEEDS);
         }
         if (answers.isPresent()) {
             ask(answers.get());
@@ -129,16 +139,24 @@ final class InitCommand implements Callable<Integer> {
             sayDefaults();
         }
         Files.writeString(file, scenario().text(command()), StandardOpenOption.CREATE_NEW);
-        return next(file);
+        return next(file, file, SEEDS);
+    }
+
+    private static Path unused(Path file) {
+        if (Files.exists(file)) {
+            throw new Misuse(file + " already exists and was not changed; choose another name");
+        }
+        return file;
     }
 
     /// Says how to go on.
-    private int next(Path scenario) {
+    private int next(Path written, Path scenario, int seeds) throws IOException {
         var out = spec.commandLine().getOut();
         var named = ShellWords.quoted(scenario.toString());
-        out.println("written: " + file);
-        out.println("run it:  ./faultline run " + named);
-        out.println("then:    ./faultline search " + named + " --seeds 1..100");
+        out.println("written: " + written);
+        out.println("run it:  " + Launcher.in(Path.of(""), "./faultline run " + named));
+        var search = "./faultline search " + named + " --seeds 1.." + seeds;
+        out.println("then:    " + Launcher.in(Path.of(""), search));
         return Exit.OK;
     }
 
