@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.scenario.FileText;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
@@ -12,6 +13,7 @@ import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Sketch;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.cli.Main;
 import io.faultline.scenario.store.BuildManifest;
 
 import org.junit.jupiter.api.Tag;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,6 +134,16 @@ class ProjectTest {
         assertThat(new Project(root.resolve("app")).module().classPath())
                 .contains("junit-jupiter-api-5.14.4.jar")
                 .doesNotContain("opentest4j", "junit-jupiter-params");
+
+        var file = root.resolve("faultline.yaml");
+        var output = new StringWriter();
+        var out = new PrintWriter(output);
+        assertThat(Main.run(out, out, "init", file.toString())).isZero();
+        assertThat(output.toString()).contains("main class app.App", "to do:");
+        assertThat(file).content().contains("project: app");
+        assertThat(Sketch.of(Source.of(file)).run().result().trace().all(Printed.class))
+                .map(Printed::line)
+                .contains("hello");
     }
 
     @Test
