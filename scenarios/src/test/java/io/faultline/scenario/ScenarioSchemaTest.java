@@ -150,6 +150,23 @@ class ScenarioSchemaTest {
         assertThat(complaints(broken.yaml())).isNotEmpty();
     }
 
+    @Test
+    void onlyAScenarioWithClientsMayLeaveOutItsPhases() {
+        var service = "apiVersion: faultline/v2\nname: shop\nprograms: { shop: { main: Shop } }\n";
+        var clients =
+                """
+                clients:
+                  orders:
+                    http: { hosts: shop }
+                    write: { post: /orders, json: { key: $id } }
+                    list: { get: /orders }
+                """;
+        assertThat(complaints(service + clients)).isEmpty();
+        assertThat(complaints(service + clients + "phases: { quiet: 5s }")).isEmpty();
+        assertThat(complaints(service)).isNotEmpty();
+        assertThat(complaints(service + "phases: { quiet: 5s }")).isNotEmpty();
+    }
+
     static Stream<Source> catalogue() {
         return Catalogue.load().all().stream();
     }

@@ -79,7 +79,9 @@ final class Watch implements Run.Watcher, AutoCloseable {
         var now = simulation.progress();
         double speed = now.speedSince(before, Duration.ofSeconds(1));
         before = now;
-        long percent = PERCENT * now.now().nanos() / Math.max(1, end.nanos());
+        // A run whose clients became ready late lasts longer than planned.
+        var total = now.now().isAfter(end) ? now.now() : end;
+        long percent = PERCENT * now.now().nanos() / Math.max(1, total.nanos());
         if (!phase.equals(RUNNING)) {
             return HowFar.of(
                     "%s %s".formatted(phase, Quantity.count(now.executed(), "event")),
@@ -87,13 +89,13 @@ final class Watch implements Run.Watcher, AutoCloseable {
         }
         return HowFar.of(
                 now.now().nanos(),
-                end.nanos(),
+                total.nanos(),
                 String.format(
                         Locale.ROOT,
                         "running %d %% | %s of %s | %s | %.0f× real time",
                         percent,
                         now.now(),
-                        end,
+                        total,
                         Quantity.count(now.executed(), "event"),
                         speed),
                 String.format(

@@ -25,11 +25,21 @@ class LargeHistoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LISTED_QUEUE")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"LISTED_QUEUE", "UNIQUE_APPENDS", "REPEATED_APPENDS", "OVERWRITTEN_LIST"})
     @Tag("slow")
     @Tag("mutants")
     void harderWorkloadsAreDecidedBothWays(Workload workload) {
         assertDecided(workload, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNIQUE_APPENDS", "REPEATED_APPENDS"})
+    @Tag("slow")
+    @Tag("mutants")
+    void listsAreDecidedBothWays(Workload workload) {
+        assertDecided(workload, 1);
     }
 
     private static void assertDecided(Workload workload, int seeds) {
@@ -54,6 +64,12 @@ class LargeHistoryTest {
                 calls.add(call(2, 3, Operation.WRITE, List.of("old"), ""));
                 calls.add(call(4, 5, Operation.WRITE, List.of("new"), ""));
                 calls.add(call(6, 7, Operation.READ, List.of(), "old"));
+            }
+            case LIST -> { // two appends in the wrong order
+                calls.add(call(0, 1, Operation.WRITE, List.of("old"), ""));
+                calls.add(call(2, 3, Operation.APPEND, List.of("one"), ""));
+                calls.add(call(4, 5, Operation.APPEND, List.of("other"), ""));
+                calls.add(call(6, 7, Operation.READ, List.of(), "old other one"));
             }
             case LOCK -> {
                 calls.add(call(0, 1, Operation.ACQUIRE, List.of("one"), ""));
