@@ -26,6 +26,9 @@ class ReferenceTest {
     /// What was measured stands in the same folder.
     private static final String SCALE = "scale.md";
 
+    /// [ServicesTest] generates it.
+    private static final String SUBSTITUTES = "substitutes.md";
+
     /// Each is made once for all tests.
     private static final List<Page> PAGES = Pages.all().stream().map(ReferenceTest::made).toList();
 
@@ -61,13 +64,15 @@ class ReferenceTest {
                     + "| Page | Content |\n"
                     + "|---|---|\n"
                         + rows
-                        + "| [scale](scale.md) | measured simulation speed by cluster size |\n");
+                        + "| [scale](scale.md) | measured simulation speed by cluster size |\n"
+                        + "| [substitutes](substitutes.md) | answers of PostgreSQL and Redis beside"
+                        + " those of their substitutes |\n");
         try (var files = Files.list(FOLDER)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> name.endsWith(".md"))
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(
-                                            Stream.of(INDEX, SCALE),
+                                            Stream.of(INDEX, SCALE, SUBSTITUTES),
                                             pages().stream().map(page -> page.name() + ".md"))
                                     .toList());
         }

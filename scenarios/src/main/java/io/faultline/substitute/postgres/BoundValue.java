@@ -8,11 +8,15 @@ import org.h2.value.ValueNumeric;
 import org.h2.value.ValueVarchar;
 
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /// The value of a statement's parameter.
 ///
 /// @param type its type in H2's dialect; empty if the client left the type to the server
 record BoundValue(Value value, String type) {
+
+    private static final Pattern DATE_AND_OFFSET =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d [+-][\\d:]+");
 
     /// @param bytes null for SQL's null
     static BoundValue decode(byte[] bytes, int oid, boolean isBinary, CastDataProvider session) {
@@ -53,7 +57,11 @@ record BoundValue(Value value, String type) {
                         ValueVarchar.get(TextFormat.withoutZone(value.getString()));
                 case Value.ARRAY ->
                         TextFormat.readArray(value.getString(), PgType.of(expected), null);
-                default -> value;
+                // A date with an offset, as pgjdbc sends it.
+                default ->
+                        DATE_AND_OFFSET.matcher(value.getString()).matches()
+                                ? ValueVarchar.get(TextFormat.withoutZone(value.getString()))
+                                : value;
             };
         }
         return value;

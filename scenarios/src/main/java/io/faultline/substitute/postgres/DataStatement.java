@@ -173,7 +173,8 @@ final class DataStatement {
             var token = clause.get(i);
             if (token.type() == SqlToken.Type.STRING
                     && token.text().startsWith("{")
-                    && !clause.has(i + 1, "::")) {
+                    && !clause.has(i + 1, "::")
+                    && !clause.has(i + 1, "as")) {
                 throw SqlError.unsupported("array literals without a cast");
             }
             if (token.isParentheses()) {

@@ -34,17 +34,18 @@ final class SessionSettings {
                     Map.entry("timezone", "UTC"));
 
     private static final Map<String, String> FIXED =
-            Map.of(
-                    "client_encoding", "UTF8",
-                    "datestyle", "ISO, MDY",
-                    "integer_datetimes", "on",
-                    "intervalstyle", "postgres",
-                    "max_connections", Integer.toString(PostgresServer.MAX_CONNECTIONS),
-                    "server_encoding", "UTF8",
-                    "server_version", VERSION,
-                    "server_version_num", "180000",
-                    "standard_conforming_strings", "on",
-                    "synchronous_commit", "on");
+            Map.ofEntries(
+                    Map.entry("client_encoding", "UTF8"),
+                    Map.entry("datestyle", "ISO, MDY"),
+                    Map.entry("integer_datetimes", "on"),
+                    Map.entry("intervalstyle", "postgres"),
+                    Map.entry("max_connections", Integer.toString(PostgresServer.MAX_CONNECTIONS)),
+                    Map.entry("max_index_keys", "32"),
+                    Map.entry("server_encoding", "UTF8"),
+                    Map.entry("server_version", VERSION),
+                    Map.entry("server_version_num", "180000"),
+                    Map.entry("standard_conforming_strings", "on"),
+                    Map.entry("synchronous_commit", "on"));
 
     private final Map<String, String> initial = new HashMap<>(CHANGEABLE);
     private final Map<String, String> committed = new HashMap<>();

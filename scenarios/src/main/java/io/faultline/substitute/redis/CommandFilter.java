@@ -141,6 +141,14 @@ final class CommandFilter implements RedisCommandInterceptor {
                         ? Slice.create("+" + reply.toString().split("\r\n")[1] + "\r\n")
                         : reply;
             }
+            case "zscore" -> {
+                // jedis-mock writes a fraction with an exponent.
+                var reply = proceed(state, name, arguments);
+                var lines = reply.toString().split("\r\n");
+                yield lines.length == 2 && lines[1].contains("e")
+                        ? text(Double.toString(Double.parseDouble(lines[1])))
+                        : reply;
+            }
             case "cluster" -> Response.error("ERR This instance has cluster support disabled");
             default -> proceed(state, name, arguments);
         };

@@ -1,0 +1,212 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Verdict;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The backing services, as the programs of a scenario see them.
+@Tag("slow")
+@Tag("systems")
+class ServicesTest {
+
+    private static final Path DIRECTORY = Path.of("src/test/resources/services");
+    private static final Path PAGE = Path.of("../docs/reference/substitutes.md");
+
+    private static Sketch scenario(String file) {
+        return Sketch.of(Source.of(DIRECTORY.resolve(file)));
+    }
+
+    private static List<String> printed(Run run) {
+        var lines = new ArrayList<String>();
+        for (var entry : run.result().trace().only(Printed.class)) {
+            if (entry.actor().equals("client")) {
+                lines.add(((Printed) entry.what()).line());
+            }
+        }
+        return lines;
+    }
+
+    @Test
+    void theSubstitutesAnswerLikeTheRealServersExceptWhereADifferenceIsMarked() {
+        var recorded = Golden.read(DIRECTORY.resolve("real-answers.txt")).lines().toList();
+        var real = recorded.stream().filter(line -> !line.startsWith("#")).toList();
+        var own = printed(scenario("comparison.yaml").run());
+        assertThat(own.stream().map(line -> line.split("\t")[0]))
+                .containsExactlyElementsOf(real.stream().map(line -> line.split("\t")[0]).toList());
+        assertThat(
+                        IntStream.range(0, own.size())
+                                .filter(i ->
+                                        own.get(i).equals(real.get(i))
+                                                == (own.get(i).charAt(1) == '!'))
+                                .mapToObj(own::get))
+                .as("answers that differ without a mark, or agree despite one")
+                .isEmpty();
+        var page = page(recorded.getFirst().substring(2), real, own);
+        if (Golden.isWriting()) {
+            Golden.write(PAGE, page);
+        }
+        assertThat(page).as("%s; rewrite with -Dgolden=write", PAGE).isEqualTo(Golden.read(PAGE));
+    }
+
+    private static String page(String servers, List<String> real, List<String> own) {
+        var rows = new StringBuilder();
+        int same = 0;
+        int requests = 0;
+        for (int i = 0; i < real.size(); i++) {
+            var parts = real.get(i).split("\t");
+            var request = parts[0].substring(parts[0].indexOf(' ') + 1);
+            boolean isSame = real.get(i).equals(own.get(i));
+
+            if (!request.equals("...")) {
+                requests++;
+                same += isSame ? 1 : 0;
+            }
+            rows.append(
+                    "| %s | %s | %s | %s |\n"
+                            .formatted(
+                                    parts[0].charAt(0),
+                                    request.equals("...") ? "resumes" : code(request),
+                                    code(parts[1]),
+                                    isSame
+                                            ? "same"
+                                            : "**" + code(own.get(i).split("\t")[1]) + "**"));
+        }
+        return """
+        # Substitutes and real servers
+
+        %s answered these %s requests; the [substitutes](../guide/services.md) gave the same answer to %s.
+        A and B are pgjdbc sessions; R, S and T are Redis connections. Errors are compared by their code.
+        `scenarios/src/test/resources/services/record.sh` records the real answers, and `ServicesTest` generates this page.
+
+        | Session | Request | Real server | Substitute |
+        |---|---|---|---|
+        """
+                        .formatted(servers, requests, same)
+                + rows;
+    }
+
+    private static String code(String text) {
+        return "`" + text.replace("|", "\\|") + "`";
+    }
+
+    @Test
+    void currentDriversAndFrameworksWorkUnmodified() {
+        var run = scenario("drivers/drivers.yaml").run();
+        assertThat(printed(run))
+                .filteredOn(line -> line.startsWith("result of "))
+                .containsExactly(
+                        "result of flyway: 2 then 0",
+                        "result of pgjdbc: 91 values",
+                        "result of batch: [1, 1, 0] a b",
+                        "result of hibernate validate: [9.90, 1970-01-01T00:00:01Z, 1,"
+                                + " FOREIGN_KEY]",
+                        "result of hibernate update: [9.90, 1970-01-01T00:00:01Z, 1, FOREIGN_KEY]",
+                        "result of hibernate create: [9.90, 1970-01-01T00:00:01Z, 1, FOREIGN_KEY]",
+                        "result of lettuce: [OK, 1]",
+                        "result of jedis: [a, 2]");
+        assertThat(run.mustHold().summary())
+                .contains("substitute for PostgreSQL", "substitute for Redis");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "crash, atomic",
+        "crash, locking",
+        "kill, atomic",
+        "disk-error, locking",
+        "disk-full, atomic"
+    })
+    void aCommittedTransactionSurvivesAndNoOtherLeavesATrace(String fault, String mode) {
+        scenario("ledger.yaml")
+                .with("mode", mode)
+                .fault("{ every: 4s, jitter: 0s..1s, for: 200ms, " + fault + ": { nodes: [db] } }")
+                .run()
+                .mustHold();
+    }
+
+    /// With a slow disk, most power failures come during an `fsync`.
+    @Test
+    void aPowerFailureDuringACommitLosesNothingThatWasAcknowledgedAndIsReproducible() {
+        var scenario =
+                scenario("ledger.yaml")
+                        .fault("{ at: 2s, for: 50s, slow-disk: { nodes: [db], factor: 50 } }")
+                        .fault("{ every: 4s, jitter: 0s..1s, for: 200ms, crash: { nodes: [db] } }");
+        assertThat(scenario.run(2).mustHold().remains().eventHash())
+                .isEqualTo(scenario.run(2).remains().eventHash());
+    }
+
+    @Test
+    void anUpdateCanBeLostUnderReadCommitted() {
+        assertThat(printed(scenario("ledger.yaml").with("mode", "racy").run()))
+                .contains("lost rows 0")
+                .anyMatch(line -> line.matches("lost updates [1-9]\\d*"));
+    }
+
+    private static Sketch keys(String... commands) {
+        return scenario("keys.yaml")
+                .with("programs.client.arguments", "['" + String.join("', '", commands) + "']");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crash, :0", "kill, :0", "graceful-stop, :6"})
+    void redisKeepsRecentKeysOnlyIfItIsStoppedGracefully(String fault, String kept) {
+        var run =
+                keys(
+                                "SET a 1 EX 15",
+                                "HSET b f 1",
+                                "RPUSH c 1",
+                                "SADD d 1",
+                                "ZADD e 1 m",
+                                "XADD f * k v",
+                                "10",
+                                "DBSIZE",
+                                "6",
+                                "EXISTS a")
+                        .fault("{ at: 5s, for: 1s, " + fault + ": { nodes: [cache] } }")
+                        .run()
+                        .mustHold();
+        assertThat(printed(run)).endsWith("DBSIZE -> " + kept, "EXISTS a -> :0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3500, :0", "3700, :1"})
+    void redisSavesASingleChangeAfterAnHour(int crash, String kept) {
+        var run =
+                keys("SET a 1", "3800", "EXISTS a")
+                        .chaos("3900s")
+                        .fault("{ at: " + crash + "s, for: 1s, crash: { nodes: [cache] } }")
+                        .run();
+        assertThat(printed(run)).endsWith("EXISTS a -> " + kept);
+    }
+
+    @Test
+    void anUnsupportedCommandMakesTheRunInconclusiveInsteadOfViolated() {
+        var forbidden = "{ by: client, printed: { line: /-ERR/ }, count: 0 }";
+        var unsupported = keys("GEOADD places 1 2 x").observed(forbidden).run();
+        assertThat(unsupported.result().verdict().exitCodeAllowingVacuous())
+                .isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(unsupported.summary())
+                .contains("GEOADD places 1 2 x", "limitation of Faultline");
+        var wrong = keys("SET a x", "INCR a").observed(forbidden).run();
+        assertThat(wrong.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka.yaml", "zookeeper.yaml"})
+    void aRealServiceKeepsItsDataWhenAllReplicasRestart(String file) {
+        scenario(file).run().mustHold();
+    }
+}

@@ -1,0 +1,5 @@
+ALTER TABLE purchase ADD COLUMN price NUMERIC(38, 2);
+CREATE TABLE sample (
+  a UUID, text TEXT, c INT4, d INT8, e FLOAT8, f BOOL, g NUMERIC(12, 4), h TIMESTAMP, i TIMESTAMPTZ,
+  j DATE, k BYTEA, l BIGINT[], m JSONB
+);
