@@ -76,11 +76,13 @@ public final class OutputLimit {
                                 Quantity.count(most.getValue().lines, "line")));
     }
 
-    /// Has the check that the run was completed say why it was not.
+    /// Puts the reason for the early end first, where it becomes the headline of the summary.
     public static void explain(List<Judgement> judgements, String exceeded) {
-        judgements.replaceAll(it ->
-                it.concern() == Concern.COMPLETION && it.witness().isEmpty()
-                        ? Changed.in(it, "finding", exceeded)
-                        : it);
+        for (var check : List.copyOf(judgements)) {
+            if (check.concern() == Concern.COMPLETION && check.witness().isEmpty()) {
+                judgements.remove(check);
+                judgements.addFirst(Changed.in(check, "finding", exceeded));
+            }
+        }
     }
 }
