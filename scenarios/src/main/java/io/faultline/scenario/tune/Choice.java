@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// Of those that reach the goals, the runs that fail least come first. Of these, some have less of
 /// one cost and more of another. The choice is the knee of that front: the settings that are
 /// closest to having the least of each cost, where the range of each cost on the front counts as 1.
-/// If several are as close, the first cost decides.
+/// A cost that varies by less than 1% on the front is ignored there. If several are as close, the
+/// first cost decides.
 ///
 /// Of equal ones, those are taken that change the fewest of today's settings, and of these the ones
 /// that are closest to the goals: what is too rare for the seeds to show is rarer then.
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
 
     private static final int MOST_RIVALS = 8;
+
+    private static final double NEGLIGIBLE = 0.01;
 
     static final Choice NONE = new Choice(List.of(), List.of(), Optional.empty());
 
@@ -63,7 +66,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
         double least = reached.stream().mapToDouble(Choice::failing).min().orElse(Double.MAX_VALUE);
         var best = reached.stream().filter(trial -> failing(trial) == least).toList();
         var knee = points(best, costs);
-        var distances = distances(unbeaten(knee));
+        var distances = distances(unbeaten(knee), NEGLIGIBLE);
         double closest = distances.stream().mapToDouble(Distance::value).min().orElse(0);
         var knees =
                 first(
@@ -82,7 +85,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
                         .sorted(Comparator.comparingDouble(point -> point.costs()[all.size() - 1]))
                         .map(Point::trial)
                         .toList(),
-                distances(unbeaten(points(modest, closeness))).stream()
+                distances(unbeaten(points(modest, closeness)), 0).stream()
                         .min(Comparator.comparingDouble(Distance::value))
                         .map(Distance::trial));
     }
@@ -135,7 +138,9 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
     private record Distance(Trial trial, double value) {}
 
     /// How far each is from having the least of each cost.
-    private static List<Distance> distances(List<Point> front) {
+    ///
+    /// @param negligible the fraction by which a cost must vary in order to count
+    private static List<Distance> distances(List<Point> front, double negligible) {
         int costs = front.isEmpty() ? 0 : front.getFirst().costs().length;
         var ranges =
                 IntStream.range(0, costs)
@@ -150,7 +155,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
                     for (int i = 0; i < costs; i++) {
                         double range = ranges.get(i).getMax() - ranges.get(i).getMin();
                         double share =
-                                range == 0
+                                range <= negligible * Math.abs(ranges.get(i).getMax())
                                         ? 0
                                         : (point.costs()[i] - ranges.get(i).getMin()) / range;
                         squares += share * share;

@@ -142,6 +142,8 @@ class LogsAndFilesTest {
 
         assertThat(cli.code()).isEqualTo(2);
         assertThat(cli.out()).contains("the output limit of 300B was reached at 1.0");
+        var summary = Cli.run("run", file, "--set", "limits.output=300B", "--out", out.toString());
+        assertThat(summary.out().lines().findFirst().orElseThrow()).contains("the output limit");
         assertThat(out.resolve("hosts/merged.log"))
                 .content()
                 .contains("day 1")

@@ -48,6 +48,14 @@ class ChoiceTest {
         assertThat(choice.front()).containsExactly(one, knee, other);
     }
 
+    @Test
+    void aNegligibleGainInOneCostDoesNotOutweighAnother() {
+        var marginal = Trials.of("marginal", run(1000, 50, 1000));
+        var sound = Trials.of("sound", run(1001, 0, 1000));
+        var costs = Cost.parseAll(List.of("false.suspicions", "false.failures"), false);
+        assertThat(choose(costs, marginal, sound).chosen()).contains(sound);
+    }
+
     /// Both are as far from having no mistakes at all.
     @Test
     void aNeedlessFailoverIsWorseThanSuspicions() {
