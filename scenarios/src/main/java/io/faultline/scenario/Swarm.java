@@ -8,10 +8,14 @@ import io.faultline.model.Probability;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.CoverUp;
+import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.DiskFull;
 import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.GracefulStop;
+import io.faultline.model.fault.Isolation;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.LyingVotes;
+import io.faultline.model.fault.Pause;
 import io.faultline.model.fault.RackOutage;
 import io.faultline.model.fault.RackSplit;
 import io.faultline.model.fault.RegionOutage;
@@ -25,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// Has the seed draw what goes wrong: which kinds of faults, how many, how strong, when and whom
@@ -90,6 +95,16 @@ public record Swarm(
                     Kind.name(RackOutage.class),
                     Kind.name(RegionOutage.class),
                     Kind.name(ZoneOutage.class));
+
+    /// These take effect whatever their target does. Others may find nothing to affect, such as a
+    /// delay between two hosts that never communicate, or a slow disk that nobody uses.
+    private static final Set<String> ALWAYS_EFFECTIVE =
+            Set.of(
+                    Kind.name(Crash.class),
+                    Kind.name(GracefulStop.class),
+                    Kind.name(Isolation.class),
+                    Kind.name(Kill.class),
+                    Kind.name(Pause.class));
 
     /// The shortest fault, as a share of chaos.
     private static final double SHORTEST = 0.02;
@@ -193,18 +208,31 @@ public record Swarm(
         var on = on(plan, scenario);
         var spans = new ArrayList<Span>();
         var drawn = new ArrayList<PlannedFault>();
+        BiConsumer<Integer, List<String>> add =
+                (position, choices) -> {
+                    var random = streams.stream("swarm/" + position);
+                    var draw = new Draw(scenario, strongest, random);
+                    var span = span(scenario.phases().chaos(), spans, draw, random);
+                    Stream.generate(() -> choices.get(random.nextInt(choices.size())))
+                            .limit(KINDS)
+                            .flatMap(
+                                    kind -> draw.fault(Names.kinds(Fault.class).get(kind)).stream())
+                            .findFirst()
+                            .ifPresent(fault -> {
+                                spans.add(span);
+                                drawn.add(planned(span, fault, random));
+                            });
+                };
         for (int i = 0; i < count; i++) {
-            var random = streams.stream("swarm/" + i);
-            var draw = new Draw(scenario, strongest, random);
-            var span = span(scenario.phases().chaos(), spans, draw, random);
-            Stream.generate(() -> on.get(random.nextInt(on.size())))
-                    .limit(KINDS)
-                    .flatMap(kind -> draw.fault(Names.kinds(Fault.class).get(kind)).stream())
-                    .findFirst()
-                    .ifPresent(fault -> {
-                        spans.add(span);
-                        drawn.add(planned(span, fault, random));
-                    });
+            add.accept(i, on);
+        }
+        // A run in which no fault takes effect is inconclusive, and so is its whole search.
+        var effective = permitted(scenario).stream().filter(ALWAYS_EFFECTIVE::contains).toList();
+        if (scenario.clients().isPresent()
+                && count < faults
+                && !effective.isEmpty()
+                && drawn.stream().noneMatch(it -> effective.contains(Kind.name(it.fault())))) {
+            add.accept(count, effective);
         }
         drawn.sort(Comparator.comparing(Swarm::from));
         return drawn;

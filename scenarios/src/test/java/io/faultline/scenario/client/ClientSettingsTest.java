@@ -3,6 +3,7 @@ package io.faultline.scenario.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.model.fault.Pause;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
@@ -70,6 +71,18 @@ class ClientSettingsTest {
                 .contains("Crash", "Kill", "Pause", "shop1", "shop2")
                 .doesNotContain("orders", "coordinator", "mode:", "Wipe", "Corruption")
                 .doesNotContainIgnoringCase("heartbeat");
+    }
+
+    @Test
+    void aPlanWithRoomHasAFaultThatTakesEffectOnAnyHost() {
+        var scenario = parse(SHOP, Map.of("swarm.kinds", "[slow-disk, message-delay, pause]"));
+        for (int seed = 0; seed < 100; seed++) {
+            var faults = scenario.withSeed(seed).drawn().faults();
+            assertThat(faults).hasSizeLessThanOrEqualTo(6);
+            if (faults.size() < 6) {
+                assertThat(faults).anyMatch(it -> it.fault() instanceof Pause);
+            }
+        }
     }
 
     @ParameterizedTest
