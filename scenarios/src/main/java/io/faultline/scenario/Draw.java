@@ -67,7 +67,9 @@ final class Draw {
                     ClockDrift.class.getSimpleName() + ".ppm",
                     draw -> draw.sign() * (1 + (int) (draw.strength * draw.log(1000, 100_000))),
                     Restart.class.getSimpleName() + ".await",
-                    _ -> Restart.Await.UP);
+                    _ -> Restart.Await.UP,
+                    Restart.class.getSimpleName() + ".version",
+                    _ -> Optional.empty());
 
     /// Cuts and clogs that are drawn concern all messages; those of some kinds are drawn with
     /// `message-loss` and the like.

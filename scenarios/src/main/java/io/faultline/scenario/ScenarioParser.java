@@ -43,6 +43,10 @@ public final class ScenarioParser {
                     .map(RecordComponent::getName)
                     .toList();
 
+    /// The names that a parameter must not have. Released scenarios may have one called `clients`.
+    private static final List<String> RESERVED =
+            KEYS.stream().filter(key -> !key.equals("clients")).toList();
+
     /// Resolves the former keys of renamed settings.
     public static final FormerKeys FORMER_KEYS = new FormerKeys(Scenario.class);
 
@@ -114,7 +118,8 @@ public final class ScenarioParser {
     /// Reads a tree that already has the command line's settings.
     Written read(Mapping changed, Optional<Path> folder, Problems problems) {
         var filled =
-                Parameters.fill(ClientDefaults.escapePlaceholders(changed), PARAMS, KEYS, problems);
+                Parameters.fill(
+                        ClientDefaults.escapePlaceholders(changed), PARAMS, RESERVED, problems);
         var inputs = new Inputs(folder, problems, remarks);
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);

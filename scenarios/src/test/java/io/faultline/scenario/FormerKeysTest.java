@@ -39,6 +39,18 @@ class FormerKeysTest {
         return new ScenarioParser().parse(source(settings), Map.of());
     }
 
+    /// The top-level key `clients` is newer than such scenarios.
+    @Test
+    void aParameterMayBeCalledClients() {
+        var text = FILE.formatted("preemptEvery: $clients") + "params: { clients: 3 }\n";
+        var source = new Source("clients.yaml", text);
+
+        var scenario = new ScenarioParser().parse(source, Map.of("clients", "5"));
+
+        assertThat(scenario.programs().orElseThrow().preemptEvery()).contains(5);
+        assertThat(scenario.clients()).isEmpty();
+    }
+
     @Test
     void aFileMayUseTheFormerKeys() {
         assertThat(parse("interruptEvery: 7", "stepsTake: 2ms"))

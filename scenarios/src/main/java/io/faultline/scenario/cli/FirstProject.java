@@ -37,7 +37,7 @@ record FirstProject(Path directory) {
 
     /// Builds the project, writes its scenario, and prints what was found and what is left to do.
     ///
-    /// @return false if the project has no main class, so that nothing was written
+    /// @return false if the project cannot be run, so that nothing was written
     boolean write(Path file, CommandLine command) throws IOException {
         var err = command.getErr();
         var folder = file.toAbsolutePath().normalize().getParent();
@@ -53,9 +53,9 @@ record FirstProject(Path directory) {
             var place = directory.resolve(directory.toRealPath().relativize(module.directory()));
             scenario = new ProjectScenario(module, folder.relativize(place.normalize()));
         } catch (IllegalArgumentException e) {
-            throw new Misuse(
-                    Printable.of(e.getMessage())
-                            + "\nTo model a system instead, use --like or --shards.");
+            err.println("faultline: " + Printable.of(e.getMessage()));
+            err.println("faultline: the project cannot be run; writing a model instead");
+            return false;
         }
         Files.createDirectories(folder);
         Files.writeString(file, scenario.text(), StandardOpenOption.CREATE_NEW);
