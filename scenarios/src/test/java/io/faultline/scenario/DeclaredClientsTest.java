@@ -6,6 +6,7 @@ import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.DefectiveShop.Flaw;
 
@@ -215,6 +216,16 @@ class DeclaredClientsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
+    void theWriteOfTheWarmupAloneIsInconclusive() {
+        var run = orders(Flaw.TAKES_ONE_ORDER);
+        assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(judgement(run, "clients changed the state").finding())
+                .startsWith("buyer: no write succeeded after the warm-up");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
     void requestsFailOverButTheFinalReadNeedsEveryReplica() {
         var run =
                 Run.of(
@@ -236,6 +247,9 @@ class DeclaredClientsTest {
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(judgement(run, "clients read the final state").finding())
                 .contains("shop2:8080", "could not connect");
+        assertThat(judgement(run, "clients read the final state").concern())
+                .as("--allow-vacuous excuses only coverage")
+                .isEqualTo(Concern.COMPLETION);
     }
 
     @Test

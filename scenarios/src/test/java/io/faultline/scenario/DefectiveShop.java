@@ -37,6 +37,8 @@ final class DefectiveShop {
         SNAPSHOTS,
         /// Aborted transactions are not rolled back.
         NO_ROLLBACK,
+        /// It refuses every order but the first.
+        TAKES_ONE_ORDER,
         /// It answers 503 during its first 8 seconds.
         STARTS_SLOWLY
     }
@@ -136,6 +138,9 @@ final class DefectiveShop {
     }
 
     private Response order(String key) {
+        if (flaw == Flaw.TAKES_ONE_ORDER && !orders.isEmpty()) {
+            return new Response(409, "");
+        }
         boolean isTenth = ++count % 10 == 0;
         if (flaw == Flaw.DROPS && isTenth
                 || flaw != Flaw.NO_DEDUPLICATION && orders.contains(key)) {

@@ -53,10 +53,13 @@ class JavaProcess extends Guest implements Upgradable {
     @Override
     public void start() {
         startIn(untilFirstStart());
-        command.runEnds()
-                .map(end -> end.toNanos() - Kronos.currentTime())
-                .ifPresent(left ->
-                        Kronos.after(left, Turn.SAMPLING.ofNobody(), () -> this.checkWaits()));
+        command.runEnds().ifPresent(end -> checkWaitsAt(end.toNanos()));
+    }
+
+    @NonEvent
+    void checkWaitsAt(long nanos) {
+        Kronos.after(
+                nanos - Kronos.currentTime(), Turn.SAMPLING.ofNobody(), () -> this.checkWaits());
     }
 
     private long untilFirstStart() {

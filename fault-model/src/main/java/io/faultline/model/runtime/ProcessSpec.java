@@ -166,4 +166,11 @@ public record ProcessSpec(
     public Guest settle(String name, World world) {
         return new JavaProcess(name, world, this);
     }
+
+    /// Has all programs check for deadlocks and hangs at the end of a run that was extended.
+    public static void extendRun(World world, long endNanos) {
+        world.nodes().stream()
+                .flatMap(node -> node.residents(JavaProcess.class))
+                .forEach(process -> process.checkWaitsAt(endNanos));
+    }
 }

@@ -10,6 +10,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
+import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.script.Script;
@@ -199,7 +200,12 @@ public final class InProcessRunner implements Runner {
             NameService.of(world).observe(sizes);
         }
         world.coordinator().prevent(alteration.prevented());
-        clients.plan(asRun -> plan(asRun, world, alteration, rerolls));
+        clients.plan(asRun -> {
+            plan(asRun, world, alteration, rerolls);
+            if (asRun.phases().end().isAfter(scenario.phases().end())) {
+                ProcessSpec.extendRun(world, asRun.phases().end().nanos());
+            }
+        });
         world.start();
         return world;
     }

@@ -7,7 +7,6 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Bytes;
 import io.faultline.model.Changed;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Limits;
 
@@ -79,7 +78,7 @@ public final class OutputLimit {
     /// Puts the reason for the early end first, where it becomes the headline of the summary.
     public static void explain(List<Judgement> judgements, String exceeded) {
         for (var check : List.copyOf(judgements)) {
-            if (check.concern() == Concern.COMPLETION && check.witness().isEmpty()) {
+            if (check.name().equals("the run was completed") && check.witness().isEmpty()) {
                 judgements.remove(check);
                 judgements.addFirst(Changed.in(check, "finding", exceeded));
             }

@@ -6,6 +6,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -18,13 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks that the declared clients became ready and read the final state. Otherwise the run proves
-/// nothing, whatever its other checks say.
+/// Checks that the declared clients became ready, sent load and read the final state. Otherwise the
+/// run proves nothing, whatever its other checks say.
 final class ClientJudge {
 
+    private static final Set<String> CHANGES =
+            Set.of("add", "write", "append", "transfer", "transaction");
+
     private final Clients clients;
+    private final Trace trace;
 
     // Both are looked up, never iterated.
     private final Map<String, Map<StatusLine, Trace.Entry>> lastLines = new HashMap<>();
@@ -32,6 +38,7 @@ final class ClientJudge {
 
     ClientJudge(Clients clients, Trace trace) {
         this.clients = clients;
+        this.trace = trace;
         clients.names().forEach(name -> lastLines.put(name, new EnumMap<>(StatusLine.class)));
         for (var entry : trace.only(Printed.class, ProgramStarted.class, ProgramExited.class)) {
             switch (entry.what()) {
@@ -69,8 +76,34 @@ final class ClientJudge {
                                                 StatusLine.UNREAD,
                                                 "; if the service is only slow to recover, raise"
                                                         + " phases.quiet")))
+                .or(() -> withoutLoad().filter(_ -> isComplete))
                 .stream()
                 .toList();
+    }
+
+    /// The write that proves a service ready must not be all that the checks have seen.
+    private Optional<Judgement> withoutLoad() {
+        var loaded =
+                ClientCall.in(trace).stream()
+                        .filter(call -> call.status() == ClientCall.Status.OK)
+                        .filter(call -> CHANGES.contains(call.operation()) && isAfterWarmup(call))
+                        .map(ClientCall::client)
+                        .collect(Collectors.toSet());
+        return clients.names().stream()
+                .filter(name -> !loaded.contains(name))
+                .findFirst()
+                .map(name ->
+                        new Judgement(
+                                "clients changed the state",
+                                Concern.COVERAGE,
+                                Answer.INCONCLUSIVE,
+                                "%s: no write succeeded after the warm-up; hosts/%s/ has the responses"
+                                        .formatted(name, name)));
+    }
+
+    private boolean isAfterWarmup(ClientCall call) {
+        var ready = lastLines.getOrDefault(call.client(), Map.of()).get(StatusLine.READY);
+        return ready != null && call.begin() > ready.index();
     }
 
     private Optional<String> lacking(StatusLine status) {
@@ -87,7 +120,7 @@ final class ClientJudge {
         var exited = exited(client);
         return new Judgement(
                 check,
-                Concern.COVERAGE,
+                Concern.COMPLETION, // so that allowing vacuous runs does not turn it green
                 Answer.INCONCLUSIVE,
                 client
                         + ": "

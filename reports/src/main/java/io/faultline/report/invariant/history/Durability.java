@@ -23,7 +23,7 @@ public final class Durability {
         var written = new ArrayList<History>();
         var unread = new ArrayList<History>();
         int reads = 0;
-        for (var history : collections(log)) {
+        for (var history : log.collections()) {
             var inventory = new Inventory(history);
             inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, trace)));
             inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate)));
@@ -53,7 +53,7 @@ public final class Durability {
 
     /// The trace index of the first acknowledgement of the writes that a response lacks, if any.
     public static OptionalInt firstLost(Trace trace, int response) {
-        return collections(CallLog.of(trace)).stream()
+        return CallLog.of(trace).collections().stream()
                 .flatMap(history -> new Inventory(history).losses().stream())
                 .filter(loss -> loss.read().end() == response)
                 .mapToInt(loss -> loss.first().end())
@@ -62,14 +62,10 @@ public final class Durability {
 
     /// The trace indices of the invocations of all acknowledged writes that a response lacks.
     public static List<Integer> lost(Trace trace, int response) {
-        return collections(CallLog.of(trace)).stream()
+        return CallLog.of(trace).collections().stream()
                 .flatMap(history -> new Inventory(history).lost(response).stream())
                 .map(Call::begin)
                 .toList();
-    }
-
-    private static List<History> collections(CallLog log) {
-        return log.histories().stream().filter(History::isCollection).toList();
     }
 
     static Anomaly anomaly(Inventory.Duplicate duplicate) {
