@@ -211,6 +211,19 @@ class EvidenceTest {
     }
 
     @Test
+    void aRareWarningOfTheFailingHostIsKeptAmongThoseOfOtherHosts() {
+        var trace = new ProgramTrace("db", "peer").print(1, "db", "WARN truncating the log");
+        for (char c = 'a'; c <= 'z'; c++) {
+            trace.print(c, "peer", "WARN about " + c);
+        }
+        trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
+        trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
+
+        assertThat(texts(evidence(trace.checked(DURABLE)).warnings()))
+                .contains("db WARN truncating the log");
+    }
+
+    @Test
     void aColouredValueIsFound() {
         var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 

@@ -26,8 +26,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Collects the [Evidence] for one failed check.
@@ -76,8 +78,14 @@ final class EvidenceSearch {
         mentions = mentions();
         focus = focus();
         mentioned = new MentioningLines(mentions, focus, detection());
-        warnings = new Warnings(firstFault(), time, focus);
+        warnings = new Warnings(firstFault(), time, focus, accused());
         threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
+    }
+
+    /// The hosts that the finding names.
+    private Set<String> accused() {
+        var words = Stream.of(check.finding().split("[^\\p{L}\\p{N}_-]+"));
+        return words.filter(run.hosts()::contains).collect(Collectors.toSet());
     }
 
     static List<Evidence> in(ProgramRun run, Verdict verdict) {

@@ -9,12 +9,15 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Summarises the warnings and errors in a period. Lines of one host with the same [LogTemplate]
-/// count as one. Errors are kept before warnings.
+/// count as one. Errors are kept first, then a few warnings that an accused host printed only once,
+/// then the warnings that are closest to the focus.
 final class Warnings {
 
     private static final int SHOWN = 15;
+    private static final int RARE = 5;
     private static final int DISTINCT = 10_000;
 
     /// @param line the member that is closest to the focus
@@ -24,9 +27,12 @@ final class Warnings {
     private final SimTime from;
     private final SimTime to;
     private final SimTime focus;
+    private final Set<String> accused;
     private int ungrouped;
 
-    Warnings(SimTime from, SimTime to, SimTime focus) {
+    /// @param accused the hosts that the violation names
+    Warnings(SimTime from, SimTime to, SimTime focus, Set<String> accused) {
+        this.accused = accused;
         this.from = from;
         this.to = to;
         this.focus = focus;
@@ -67,11 +73,18 @@ final class Warnings {
                         .filter(group ->
                                 group.count() > 1 || !entries.contains(group.line().entry()))
                         .toList();
+        var rare =
+                all.stream()
+                        .filter(it -> it.count() == 1 && accused.contains(it.line().host()))
+                        .sorted(Comparator.comparingLong(this::distance))
+                        .limit(RARE)
+                        .toList();
         var kept =
                 all.stream()
                         .sorted(
                                 Comparator.comparing(Group::level)
                                         .reversed()
+                                        .thenComparing(group -> !rare.contains(group))
                                         .thenComparingLong(this::distance))
                         .limit(SHOWN)
                         .map(group -> group.line().withSimilar(group.count() - 1))
