@@ -20,7 +20,14 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
-    <dependency><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId></dependency>
+    <dependency>
+      <groupId>com.jayway.jsonpath</groupId>
+      <artifactId>json-path</artifactId>
+      <exclusions>
+        <!-- Only for mapping JSON to beans. -->
+        <exclusion><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <!-- For the Kafka client, which gets it on a class path of its own. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
