@@ -43,12 +43,12 @@ public record Selector(
                                 + " individual nodes")
                 Optional<Domain> whole,
         @Setting(
-                        "the number to choose; required with mode `fixed` and not allowed"
-                                + " otherwise; default: determined by `mode`")
+                        "the number of targets that mode `fixed` chooses; other modes do not allow"
+                                + " it; default: none")
                 Optional<Integer> count,
         @Setting(
-                        "the fraction to choose; required with mode `percent` and not allowed"
-                                + " otherwise; default: determined by `mode`")
+                        "the fraction of targets that mode `percent` chooses; other modes do not"
+                                + " allow it; default: none")
                 Optional<Probability> share) {
 
     /// Selects no node.

@@ -66,7 +66,7 @@ final class ClientChecks extends Checks {
             } else if (programs.programOn(name).flatMap(programs::starts).isPresent()) {
                 problems.add(
                         host.place(),
-                        "the warm-up lasts until %s responds, so it must not have 'starts'; remove that"
+                        "%s must not have 'starts', because the warm-up waits for it to respond"
                                 .formatted(name));
             }
         }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Recoveries that thwart each other wait for times that differ. If they all wait equally long,
 /// they meet again each time, until all have used up their attempts.
-@Definition("recoveries that collide back off for different times")
+@Definition("recoveries that collide back off for different durations")
 public record TurnsCollide() implements Rule {
 
     @Override

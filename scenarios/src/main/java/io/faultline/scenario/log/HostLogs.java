@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -98,7 +99,8 @@ public final class HostLogs implements Closeable {
 
     /// A host's name as one element of a path. Only adapters can have names that need escapes.
     private Path directory(String host) throws IOException {
-        var name = URLEncoder.encode(host, StandardCharsets.UTF_8).replace(".", "%2E");
+        var dot = "%" + HexFormat.of().withUpperCase().toHexDigits((byte) '.');
+        var name = URLEncoder.encode(host, StandardCharsets.UTF_8).replace(".", dot);
         return Files.createDirectories(hosts.resolve(name));
     }
 

@@ -147,7 +147,7 @@ record TuningPage(
         CampaignHtml.section("Significance", html);
         html.write(
                 "<p class=\"look\">%s</p>",
-                "The best and the current settings were both run with %s, not used to choose them. Runs are paired by seed."
+                "The best and the current settings were compared on %s that tuning did not use. Runs are paired by seed."
                         .formatted(Quantity.count(plan().confirming().count(), "fresh seed")));
         html.raw("\n<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
         html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
