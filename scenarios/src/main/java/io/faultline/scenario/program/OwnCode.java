@@ -25,6 +25,10 @@ public final class OwnCode {
                     "org.snakeyaml.",
                     "tools.jackson.");
 
+    /// Libraries that are bundled for declared clients. The user's own versions take precedence.
+    private static final List<String> FOR_CLIENTS =
+            List.of("org.slf4j.", "com.jayway.", "net.minidev.");
+
     private OwnCode() {}
 
     /// Looks for classes in further places.
@@ -34,6 +38,18 @@ public final class OwnCode {
         Loader(List<String> places) {
             super(places.stream().map(Path::of).toList(), OwnCode.class.getClassLoader());
             this.places = places;
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (FOR_CLIENTS.stream().noneMatch(name::startsWith)
+                    || findResource(name.replace('.', '/') + ".class") == null) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                var loaded = findLoadedClass(name);
+                return loaded == null ? findClass(name) : loaded;
+            }
         }
     }
 

@@ -1,0 +1,30 @@
+package io.faultline.scenario.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+class BundledLibrariesTest {
+
+    private static final String FACTORY = "org.slf4j.LoggerFactory";
+
+    @Test
+    void anExtensionUsesItsOwnSlf4j(@TempDir Path classes) throws Exception {
+        var file =
+                Files.createDirectories(classes.resolve("org/slf4j"))
+                        .resolve("LoggerFactory.class");
+        ClassFile.of().buildTo(file, ClassDesc.of(FACTORY), _ -> {});
+        var loader = OwnCode.loader(List.of(classes));
+
+        assertThat(loader.loadClass(FACTORY).getClassLoader()).isSameAs(loader);
+        assertThat(getClass().getClassLoader().loadClass(FACTORY).getClassLoader())
+                .isNotSameAs(loader);
+    }
+}
