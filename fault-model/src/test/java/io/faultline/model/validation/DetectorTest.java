@@ -243,7 +243,8 @@ class DetectorTest {
             mistaken += begun == NEVER ? 0 : BEGINNING + seconds - begun;
         }
         double time = (double) seconds * PARTITIONS;
-        return new Quality(time / mistakes, ended / over, 1 - mistaken / time);
+        // The part of a mistake that is cut off at the end makes up for the one at the beginning.
+        return new Quality(time / mistakes, mistaken / over, 1 - mistaken / time);
     }
 
     /// Partitions begin at different times, so that a crash comes at any time between two of their
