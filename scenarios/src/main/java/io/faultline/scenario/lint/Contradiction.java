@@ -32,7 +32,7 @@ public record Contradiction(
     /// What to change, as a sentence.
     public String remedy() {
         return remedies.isEmpty()
-                ? "no remedy passes lint; review the settings above"
+                ? "none found that passes lint; review the settings above"
                 : remedies.stream().map(Remedy::sentence).collect(Collectors.joining("; or "));
     }
 
