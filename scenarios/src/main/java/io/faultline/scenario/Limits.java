@@ -12,7 +12,7 @@ public record Limits(
                 long events,
         @Setting(
                         "the maximum output of all programs in a run, in which a line counts as its"
-                                + " length plus 40 bytes; default: 1GB")
+                                + " length plus 40 bytes; default: 256MB")
                 Optional<Bytes> output) {
 
     public Limits {

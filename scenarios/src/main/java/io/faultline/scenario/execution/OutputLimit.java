@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /// that goes on, since a check might be looking for it.
 public final class OutputLimit {
 
-    private static final Bytes DEFAULT = new Bytes(1_000_000_000);
+    private static final Bytes DEFAULT = new Bytes(256_000_000);
 
     /// About what a line's time, host and stream take in the merged log.
     private static final int PER_LINE = 40;
