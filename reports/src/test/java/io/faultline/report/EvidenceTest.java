@@ -224,6 +224,18 @@ class EvidenceTest {
     }
 
     @Test
+    void aRareWarningIsFollowedToTheLinesOfOtherHostsThatMentionItsIdentifier() {
+        var trace = new ProgramTrace("db", "peer").print(1, "peer", "INFO sync to 0x10093");
+        trace.print(2, "peer", "INFO sync to 0x10094").print(3, "db", "INFO loaded 0x10093");
+        trace.print(4, "db", "WARN truncating to 0x10093").print(5, "peer", "INFO at 0x10093");
+        trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
+        trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
+
+        assertThat(texts(evidence(trace.checked(DURABLE)).related().orElseThrow()))
+                .containsExactly("peer INFO sync to 0x10093", "db WARN truncating to 0x10093");
+    }
+
+    @Test
     void aColouredValueIsFound() {
         var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 

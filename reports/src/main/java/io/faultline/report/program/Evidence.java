@@ -25,6 +25,8 @@ import java.util.Optional;
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
 /// @param discarded what the crashes before the failure discarded from the disks
 /// @param roles the roles that hosts had before the failure
+/// @param related a rare warning of the failing host, after the lines of other hosts that mention
+///   its identifier
 /// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
 ///   the same dump
 public record Evidence(
@@ -43,6 +45,7 @@ public record Evidence(
         Lines threads,
         Optional<Lines> discarded,
         Optional<Lines> roles,
+        Optional<Lines> related,
         Optional<HostStacks> dump) {
 
     /// @param entry its index in the trace
@@ -84,6 +87,9 @@ public record Evidence(
                         new Section("Faults during and after the missing writes", losses),
                         new Section("Discarded by crashes", discarded.orElse(Lines.NONE)),
                         new Section("Lines that mention " + String.join(" or ", values), mentions),
+                        new Section(
+                                "A warning of the failing host, and related lines before it",
+                                related.orElse(Lines.NONE)),
                         new Section("Threads", threads),
                         new Section("Faults before the failure", faults),
                         new Section("Roles", roles.orElse(Lines.NONE)),

@@ -167,6 +167,7 @@ final class EvidenceSearch {
                 threads.lines(),
                 new DiscardedWrites(run, mentions, calls).until(time, focus),
                 roles(),
+                RelatedLines.of(run, warnings.rare()),
                 shownDump);
     }
 

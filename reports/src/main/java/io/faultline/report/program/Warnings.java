@@ -65,6 +65,16 @@ final class Warnings {
         return Math.abs(group.line().time().nanos() - focus.nanos());
     }
 
+    /// Warnings that an accused host printed only once, the closest to the focus first.
+    List<Line> rare() {
+        return groups.values().stream()
+                .filter(it -> it.count() == 1 && accused.contains(it.line().host()))
+                .sorted(Comparator.comparingLong(this::distance))
+                .limit(RARE)
+                .map(Group::line)
+                .toList();
+    }
+
     /// @param shown lines that appear elsewhere, and are left out here
     Lines lines(Lines shown) {
         var entries = shown.lines().stream().map(Line::entry).toList();
@@ -73,18 +83,13 @@ final class Warnings {
                         .filter(group ->
                                 group.count() > 1 || !entries.contains(group.line().entry()))
                         .toList();
-        var rare =
-                all.stream()
-                        .filter(it -> it.count() == 1 && accused.contains(it.line().host()))
-                        .sorted(Comparator.comparingLong(this::distance))
-                        .limit(RARE)
-                        .toList();
+        var rare = rare();
         var kept =
                 all.stream()
                         .sorted(
                                 Comparator.comparing(Group::level)
                                         .reversed()
-                                        .thenComparing(group -> !rare.contains(group))
+                                        .thenComparing(group -> !rare.contains(group.line()))
                                         .thenComparingLong(this::distance))
                         .limit(SHOWN)
                         .map(group -> group.line().withSimilar(group.count() - 1))
