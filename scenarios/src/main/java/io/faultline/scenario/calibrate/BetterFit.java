@@ -43,7 +43,8 @@ public record BetterFit(String path, String today, String value, Fit fit) {
     /// Those that explain the difference, the best first.
     ///
     /// @param read reads the scenario with a setting changed, by its path
-    /// @param predict gives the times of a scenario; of few runs, and of all
+    /// @param few gives the times of a scenario from a few runs
+    /// @param all gives them from all runs
     public static List<BetterFit> find(
             Written written,
             Fit today,
