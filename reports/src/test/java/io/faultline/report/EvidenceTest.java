@@ -236,6 +236,51 @@ class EvidenceTest {
     }
 
     @Test
+    void theRelatedLinesGoBackToWhereTheOtherHostGotItsState() {
+        var trace = new ProgramTrace("db", "leader", "peer");
+        trace.print(1, "leader", "[main] INFO org.acme.Log - received 0x100ca");
+        trace.print(2, "leader", "[main] INFO org.acme.Log - received 0x10fff");
+        trace.print(3, "leader", "INFO sync 1 max=0x10093 last=0x100ca");
+        trace.print(4, "leader", "INFO sync 2 max=0x10093 last=0x100ca");
+        trace.print(5, "peer", "WARN truncating to 0x10093").print(6, "peer", "INFO at 0x10093");
+        trace.print(7, "db", "12:00:01.5 [a[id=1]] WARN truncating to 0x10093");
+        trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
+        trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
+        var evidence = evidence(trace.checked(DURABLE));
+
+        assertThat(evidence.identifier()).contains("0x10093");
+        assertThat(texts(evidence.related().orElseThrow()))
+                .containsExactly(
+                        "leader INFO Log - received 0x100ca",
+                        "leader INFO sync 1 max=0x10093 last=0x100ca",
+                        "leader INFO sync 2 max=0x10093 last=0x100ca",
+                        "db WARN truncating to 0x10093 (also on peer)");
+    }
+
+    @Test
+    void textBeforeALevelIsKeptUnlessItIsATimestampOrInBrackets() {
+        var trace = ProgramTrace.duplicate().print(50_000.5, "a", "order 5 failed with ERROR 7");
+
+        assertThat(texts(evidence(trace.checked(DURABLE)).warnings()))
+                .contains("a order 5 failed with ERROR 7");
+    }
+
+    @Test
+    void aWriteThatAnotherServerHasIsNotBlamedOnTheCrashOfAThird() {
+        var trace = new ProgramTrace("a", "b", "c", "client");
+        trace.print(1, "client", "call 1: add s x").print(2, "client", "call 1 returned");
+        trace.crash(3, "c").crash(4, "a");
+        trace.print(5, "client", "call 2: list s a").print(6, "client", "call 2 returned");
+        trace.print(7, "client", "call 3: list s b").print(8, "client", "call 3 returned x");
+        var evidence = evidence(trace.checked(DURABLE));
+
+        assertThat(texts(evidence.replicas().orElseThrow()))
+                .containsExactly("client a lacks the write", "client b has the write");
+        assertThat(texts(evidence.losses()))
+                .containsExactly("a crashed 2ms after the acknowledgement of x");
+    }
+
+    @Test
     void aColouredValueIsFound() {
         var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 

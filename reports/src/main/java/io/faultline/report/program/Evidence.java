@@ -6,6 +6,7 @@ import io.faultline.report.text.Quantity;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The witness of a failed check and the events around it. `result.json` stores it, so `explain`
 /// needs no rerun. All text is printable, and all lists are bounded.
@@ -20,13 +21,15 @@ import java.util.Optional;
 /// @param values the lost, duplicated or stale values
 /// @param mentions the log lines of all hosts that contain one of the values
 /// @param losses the faults during the missing writes, and the crashes that followed them
+/// @param replicas how many of the missing writes each server has
 /// @param faults the faults that began before the failure and took effect
 /// @param warnings exceptions and warnings between the first fault and the failure
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
 /// @param discarded what the crashes before the failure discarded from the disks
 /// @param roles the roles that hosts had before the failure
-/// @param related a rare warning of the failing host, after the lines of other hosts that mention
-///   its identifier
+/// @param related a rare warning of the failing host, after the lines that led to it on another
+///   host
+/// @param identifier the word that connects the related lines
 /// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
 ///   the same dump
 public record Evidence(
@@ -40,12 +43,14 @@ public record Evidence(
         List<String> values,
         Lines mentions,
         Lines losses,
+        Optional<Lines> replicas,
         Lines faults,
         Lines warnings,
         Lines threads,
         Optional<Lines> discarded,
         Optional<Lines> roles,
         Optional<Lines> related,
+        Optional<String> identifier,
         Optional<HostStacks> dump) {
 
     /// @param entry its index in the trace
@@ -57,11 +62,11 @@ public record Evidence(
         Line withSimilar(int others) {
             return others == 0
                     ? this
-                    : new Line(
-                            entry,
-                            time,
-                            host,
-                            text + " (and " + Quantity.count(others) + " similar)");
+                    : withText(text + " (and " + Quantity.count(others) + " similar)");
+        }
+
+        Line withText(String other) {
+            return new Line(entry, time, host, other);
         }
     }
 
@@ -81,15 +86,22 @@ public record Evidence(
     /// A titled list of lines.
     record Section(String title, Lines content) {}
 
+    /// The words to highlight.
+    List<String> keywords() {
+        return Stream.concat(values.stream(), identifier.stream()).toList();
+    }
+
     /// The lists that are not empty, in reading order.
     List<Section> sections() {
         return List.of(
+                        new Section("Last read of each server", replicas.orElse(Lines.NONE)),
                         new Section("Faults during and after the missing writes", losses),
                         new Section("Discarded by crashes", discarded.orElse(Lines.NONE)),
-                        new Section("Lines that mention " + String.join(" or ", values), mentions),
                         new Section(
-                                "A warning of the failing host, and related lines before it",
+                                "What led to the failing host's warning"
+                                        + identifier.map(it -> " about " + it).orElse(""),
                                 related.orElse(Lines.NONE)),
+                        new Section("Lines that mention " + String.join(" or ", values), mentions),
                         new Section("Threads", threads),
                         new Section("Faults before the failure", faults),
                         new Section("Roles", roles.orElse(Lines.NONE)),

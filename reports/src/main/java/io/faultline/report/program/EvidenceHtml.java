@@ -40,7 +40,7 @@ public final class EvidenceHtml {
             html.write(
                     "<details class=\"card evidence\"%s><summary><code>%s</code> at %s</summary>\n",
                     i == 0 ? " open" : "", evidence.check(), Timestamps.at(evidence.time()));
-            new EvidenceHtml(evidence.values(), isInLog, html).write(evidence);
+            new EvidenceHtml(evidence.keywords(), isInLog, html).write(evidence);
             evidence.dump().ifPresent(dump -> HostStacksHtml.write(dump, DUMP_BYTES / dumps, html));
             html.raw("</details>\n");
         }

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -151,6 +152,13 @@ final class EvidenceSearch {
     }
 
     private Evidence evidence(Optional<HostStacks> shownDump) {
+        var missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
+        var replicas = Replicas.of(missing, run);
+        // If another server has the writes, no crash of a third one explains their absence here.
+        var accused = accused();
+        Predicate<String> suspect =
+                host -> !replicas.diverged() || accused.isEmpty() || accused.contains(host);
+        var related = RelatedLines.of(run, warnings.rare());
         return new Evidence(
                 check.name(),
                 Quantity.inMilliseconds(Excerpts.sentence(check.remark())),
@@ -161,13 +169,15 @@ final class EvidenceSearch {
                 concurrentFaults(),
                 mentions.values().stream().map(Excerpts::line).toList(),
                 mentioned.lines(),
-                anomaly.map(it -> LostWrites.of(it, run)).orElse(Lines.NONE),
+                anomaly.map(it -> LostWrites.faults(missing, it, suspect, run)).orElse(Lines.NONE),
+                replicas.lines(),
                 faults(),
                 warnings.lines(threads.lines()),
                 threads.lines(),
                 new DiscardedWrites(run, mentions, calls).until(time, focus),
                 roles(),
-                RelatedLines.of(run, warnings.rare()),
+                related.map(RelatedLines::lines),
+                related.map(RelatedLines::identifier),
                 shownDump);
     }
 

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Relates the writes that a read lacks to faults: those that were active at every acknowledgement,
@@ -26,14 +27,20 @@ final class LostWrites {
 
     private LostWrites() {}
 
-    static Lines of(Anomaly anomaly, ProgramRun run) {
+    /// The writes that an anomaly's read lacks, in order of acknowledgement.
+    static List<ClientCall> in(Anomaly anomaly, ProgramRun run) {
         var missing = Set.copyOf(Durability.lost(run.trace(), anomaly.entry()));
-        var writes =
-                run.calls().stream()
-                        .filter(call -> missing.contains(call.begin()))
-                        .sorted(Comparator.comparing(run::end))
-                        .toList();
-        var lines = Stream.concat(during(writes, run), after(writes, anomaly, run)).toList();
+        return run.calls().stream()
+                .filter(call -> missing.contains(call.begin()))
+                .sorted(Comparator.comparing(run::end))
+                .toList();
+    }
+
+    /// @param suspect the hosts whose crashes may have lost the writes
+    static Lines faults(
+            List<ClientCall> writes, Anomaly anomaly, Predicate<String> suspect, ProgramRun run) {
+        var lines =
+                Stream.concat(during(writes, run), after(writes, anomaly, suspect, run)).toList();
         return new Lines(lines.stream().limit(SHOWN).toList(), Math.max(0, lines.size() - SHOWN));
     }
 
@@ -54,10 +61,11 @@ final class LostWrites {
                         new Line(it.entry(), it.from(), "", which + " acknowledged during " + it));
     }
 
-    private static Stream<Line> after(List<ClientCall> writes, Anomaly anomaly, ProgramRun run) {
+    private static Stream<Line> after(
+            List<ClientCall> writes, Anomaly anomaly, Predicate<String> suspect, ProgramRun run) {
         var crashes = new TreeMap<Integer, Trace.Entry>();
         for (var entry : run.trace().only(NodeCrashed.class, NodeWiped.class)) {
-            if (entry.index() < anomaly.entry()) {
+            if (entry.index() < anomaly.entry() && suspect.test(LogLine.host(entry))) {
                 crashes.put(entry.index(), entry);
             }
         }

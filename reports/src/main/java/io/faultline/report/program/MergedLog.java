@@ -37,6 +37,8 @@ final class MergedLog {
     /// The start of the line for a failed connection.
     static final String CONNECTION = "connection with ";
 
+    static final String RESTARTED = "restarted";
+
     private final ProgramRun run;
     private final Map<String, LogLevel> levels = new HashMap<>(); // of each host's last line
     private final Map<Strike, InjectedFault> faults = new HashMap<>(); // looked up, never iterated
@@ -123,7 +125,7 @@ final class MergedLog {
     private static LogLine program(Trace.Entry entry, ProgramObserved what) {
         return switch (what) {
             case ProgramStarted(int start) ->
-                    event(entry, LogLevel.INFO, start == 1 ? "started" : "restarted");
+                    event(entry, LogLevel.INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
                     event(
                             entry,

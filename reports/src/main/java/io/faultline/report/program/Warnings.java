@@ -92,7 +92,10 @@ final class Warnings {
                                         .thenComparing(group -> !rare.contains(group.line()))
                                         .thenComparingLong(this::distance))
                         .limit(SHOWN)
-                        .map(group -> group.line().withSimilar(group.count() - 1))
+                        .map(group ->
+                                group.line()
+                                        .withText(LogMessage.of(group.line().text()))
+                                        .withSimilar(group.count() - 1))
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
         return new Lines(kept, all.size() - kept.size() + ungrouped);

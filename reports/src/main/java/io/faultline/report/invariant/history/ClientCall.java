@@ -3,6 +3,7 @@ package io.faultline.report.invariant.history;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.history.Called;
+import io.faultline.model.history.Operation;
 import io.faultline.model.history.Refused;
 import io.faultline.model.history.Returned;
 import io.faultline.model.observation.Observed.NodeCrashed;
@@ -140,6 +141,21 @@ public final class ClientCall {
     /// The value or item that it writes; empty if it only reads.
     public Optional<String> written() {
         return call.mutates() ? call.value() : Optional.empty();
+    }
+
+    /// Whether it may change its object.
+    public boolean mutates() {
+        return call.mutates();
+    }
+
+    /// The server that a `list` asked.
+    public Optional<String> server() {
+        return call.is(Operation.LIST) ? call.values().stream().findFirst() : Optional.empty();
+    }
+
+    /// The items that a `list` returned.
+    public List<String> items() {
+        return call.items();
     }
 
     public Status status() {

@@ -1,0 +1,24 @@
+package io.faultline.report.program;
+
+import java.util.regex.Pattern;
+
+/// Shortens a log line to its level, logger and message. A line whose layout is not recognised
+/// stays as it is.
+final class LogMessage {
+
+    /// A timestamp and fields in brackets, such as the thread, followed by the level.
+    private static final Pattern PREFIX =
+            Pattern.compile(
+                    "^(?:[\\d\\s:.,+TZ-]|\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])*+])++"
+                            + "(?=(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\\b)");
+
+    /// The package of the logger that follows the level.
+    private static final Pattern PACKAGE =
+            Pattern.compile("^([A-Z]{4,5}) ++(?:[a-z]\\w*+\\.)++(?=[A-Z][\\w$]*+ +[-:] )");
+
+    private LogMessage() {}
+
+    static String of(String line) {
+        return PACKAGE.matcher(PREFIX.matcher(line).replaceFirst("")).replaceFirst("$1 ");
+    }
+}
