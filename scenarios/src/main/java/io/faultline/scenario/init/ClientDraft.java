@@ -31,8 +31,8 @@ final class ClientDraft {
     /// Parts of the names of fields and headers that identify a request, the most likely first.
     private static final List<String> KEYS = List.of("idempotency", "requestid", "key");
 
-    final Route write;
-    final Route list;
+    final HttpRoute write;
+    final HttpRoute list;
 
     /// What the user has to complete before the client can work.
     final List<String> gaps = new ArrayList<>();
@@ -46,7 +46,7 @@ final class ClientDraft {
 
     private final Optional<String> ids;
 
-    private ClientDraft(Controllers controllers, Route write, Route list) {
+    private ClientDraft(Controllers controllers, HttpRoute write, HttpRoute list) {
         this.write = write;
         this.list = list;
         write.headers().forEach(name -> headers.put(name, "test"));

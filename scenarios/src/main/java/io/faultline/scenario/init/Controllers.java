@@ -44,7 +44,7 @@ final class Controllers {
     }
 
     /// The GET and POST routes without path variables. An interface is taken for a client.
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return classes.values().stream()
                 .filter(type -> !type.flags().has(AccessFlag.INTERFACE))
                 .flatMap(type -> type.methods().stream().flatMap(it -> route(type, it).stream()))
@@ -70,7 +70,7 @@ final class Controllers {
         return fields;
     }
 
-    private static Optional<Route> route(ClassModel type, MethodModel method) {
+    private static Optional<HttpRoute> route(ClassModel type, MethodModel method) {
         var annotations = annotations(method);
         var verb = annotations.stream().flatMap(it -> verb(it).stream()).findFirst();
         if (verb.isEmpty()) {
@@ -105,7 +105,7 @@ final class Controllers {
                         .filter(segment -> !segment.isEmpty())
                         .collect(Collectors.joining("/", "/", ""));
         return Optional.of(
-                new Route(verb.get(), path, headers, parameters, body, signature.result()));
+                new HttpRoute(verb.get(), path, headers, parameters, body, signature.result()));
     }
 
     private static Optional<String> verb(Annotation annotation) {

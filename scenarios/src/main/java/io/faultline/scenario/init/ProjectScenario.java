@@ -45,7 +45,7 @@ public final class ProjectScenario {
     private final ApplicationConfig config;
     private final BackingServices services;
     private final Optional<Integer> port;
-    private final List<Route> routes;
+    private final List<HttpRoute> routes;
     private final Optional<ClientDraft> client;
 
     /// @param module one with a main class
@@ -131,7 +131,7 @@ public final class ProjectScenario {
         return routes.isEmpty()
                 ? "no Spring or JAX-RS routes were found"
                 : routes.stream()
-                        .map(Route::toString)
+                        .map(HttpRoute::toString)
                         .limit(10)
                         .collect(Collectors.joining(", ", "the routes include ", ""));
     }

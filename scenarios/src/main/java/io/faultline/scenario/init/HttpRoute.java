@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param parameters the query parameters that it reads
 /// @param body the type of the request body
 /// @param result the type that it returns
-record Route(
+record HttpRoute(
         String method,
         String path,
         List<String> headers,
