@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.Changed;
 import io.faultline.model.leadership.Fixed;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
@@ -70,6 +71,8 @@ import java.util.stream.Stream;
 /// @param scenario what was run
 /// @param without the positions of the faults that were left out
 public record Judge(Scenario scenario, Set<Integer> without) {
+
+    private static final String COMPLETED = "the run was completed";
 
     public Judge {
         without = Set.copyOf(without);
@@ -657,11 +660,21 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         return !outcome.clock().isBefore(scenario.phases().end());
     }
 
+    /// Puts the reason for an early end first, where it becomes the headline of the summary.
+    static void explainEarlyEnd(List<Judgement> judgements, String reason) {
+        for (var check : List.copyOf(judgements)) {
+            if (check.name().equals(COMPLETED) && check.witness().isEmpty()) {
+                judgements.remove(check);
+                judgements.addFirst(Changed.in(check, "finding", reason));
+            }
+        }
+    }
+
     private void completion(Outcome outcome, List<String> failed, List<Judgement> judgements) {
         if (!isComplete(outcome)) {
             judgements.add(
                     new Judgement(
-                            "the run was completed",
+                            COMPLETED,
                             Concern.COMPLETION,
                             Answer.INCONCLUSIVE,
                             !failed.isEmpty()

@@ -11,7 +11,6 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.execution.Inspection;
 import io.faultline.scenario.execution.MemoryWatch;
-import io.faultline.scenario.execution.OutputLimit;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.judge.FalseStart;
@@ -180,7 +179,7 @@ public record Run(Result result, SimulationOutput remains) {
                         findings,
                         measurements,
                         remains.failed());
-        remains.flood().ifPresent(exceeded -> OutputLimit.explain(judgements, exceeded));
+        remains.flood().ifPresent(exceeded -> Judge.explainEarlyEnd(judgements, exceeded));
         remains.memory()
                 .ifPresent(
                         shortage -> MemoryWatch.explain(judgements, outcome, scenario, shortage));

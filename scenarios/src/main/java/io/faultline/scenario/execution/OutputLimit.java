@@ -5,14 +5,11 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.TextLine;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Bytes;
-import io.faultline.model.Changed;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Limits;
 
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,15 +70,5 @@ public final class OutputLimit {
                                 last,
                                 most.getKey(),
                                 Quantity.count(most.getValue().lines, "line")));
-    }
-
-    /// Puts the reason for the early end first, where it becomes the headline of the summary.
-    public static void explain(List<Judgement> judgements, String exceeded) {
-        for (var check : List.copyOf(judgements)) {
-            if (check.name().equals("the run was completed") && check.witness().isEmpty()) {
-                judgements.remove(check);
-                judgements.addFirst(Changed.in(check, "finding", exceeded));
-            }
-        }
     }
 }

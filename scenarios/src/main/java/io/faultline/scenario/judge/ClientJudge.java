@@ -19,15 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Checks that the declared clients became ready, sent load and read the final state. Otherwise the
 /// run proves nothing, whatever its other checks say.
 final class ClientJudge {
-
-    private static final Set<String> CHANGES =
-            Set.of("add", "write", "append", "transfer", "transaction");
 
     private final Clients clients;
     private final Trace trace;
@@ -86,7 +82,7 @@ final class ClientJudge {
         var loaded =
                 ClientCall.in(trace).stream()
                         .filter(call -> call.status() == ClientCall.Status.OK)
-                        .filter(call -> CHANGES.contains(call.operation()) && isAfterWarmup(call))
+                        .filter(call -> call.mutates() && isAfterWarmup(call))
                         .map(ClientCall::client)
                         .collect(Collectors.toSet());
         return clients.names().stream()
