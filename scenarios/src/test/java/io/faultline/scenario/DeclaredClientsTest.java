@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /// Declared clients catch each defect of a service with the check that is meant for it, and pass
@@ -172,6 +174,44 @@ class DeclaredClientsTest {
                                 .filter(it -> it.operation().equals("add"))
                                 .map(ClientCall::written))
                 .doesNotHaveDuplicates();
+    }
+
+    /// Deadlocks two threads after the given number of milliseconds.
+    public static final class LateDeadlock {
+        private LateDeadlock() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            var first = new ReentrantLock();
+            var second = new ReentrantLock();
+            first.lock();
+            Thread.sleep(Long.parseLong(arguments[0])); // virtual time
+            new Thread(
+                            () -> {
+                                second.lock();
+                                first.lock();
+                            })
+                    .start();
+            Thread.sleep(1);
+            second.lock();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aDeadlockJustBeforeTheEndIsFoundAlthoughTheWarmupWasExtended() {
+        var program =
+                "{ main: "
+                        + LateDeadlock.class.getName().replace("$", "$$")
+                        + ", arguments: [%s] }";
+        var healthy =
+                orders(Flaw.STARTS_SLOWLY, "programs.other", program.formatted(600_000)).mustHold();
+        long end = Duration.ofNanos(healthy.result().phases().end().nanos()).toMillis();
+
+        var run = orders(Flaw.STARTS_SLOWLY, "programs.other", program.formatted(end - 10));
+
+        assertThat(run.result().trace().only(ThreadDeadlock.class)).hasSize(1);
+        assertThat(run.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
     }
 
     @ParameterizedTest
