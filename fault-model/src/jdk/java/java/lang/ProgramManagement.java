@@ -1,13 +1,19 @@
 package java.lang;
 
+import io.faultline.jdk.AddedTo;
 import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.Monitors;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Opened;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.locks.LockOwners;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /// The threads that the JVM lists, to a program: its own, as far as they look like those of the
 /// operating system.
@@ -109,31 +115,70 @@ public final class ProgramManagement {
         return infos;
     }
 
-    /// Those that wait for each other's locks.
-    @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // as the JVM does
+    /// To a program, a platform thread that waits in a system call is `RUNNABLE`.
+    @AddedTo(Thread.class)
+    public static Thread.State getState(Thread thread) {
+        var state = thread.threadState();
+        boolean waits = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+        if (waits && ProgramThreads.isHere() && !ProgramThreads.looksVirtual(thread)) {
+            var blocker = LockSupport.getBlocker(thread);
+            if (blocker != null && blocker.getClass().getPackageName().equals("sun.nio.ch")) {
+                return Thread.State.RUNNABLE;
+            }
+        }
+        return state;
+    }
+
+    /// Finds the threads that wait for each other's monitors or locks.
     @InPlaceOf(type = BEAN, forPrograms = true)
     public static Thread[] findDeadlockedThreads0() {
-        var all = getThreads();
-        var found =
-                Arrays.stream(all)
-                        .filter(thread -> waitsForItself(thread, all.length))
-                        .toArray(Thread[]::new);
-        return found.length == 0 ? null : found;
+        return deadlocked(thread -> isBlocked(thread) || LockOwners.of(thread) != null);
     }
 
-    private static boolean waitsForItself(Thread thread, int most) {
-        var at = LockOwners.of(thread);
-        for (int i = 0; i < most && at != null && at != thread; i++) {
-            at = LockOwners.of(at);
-        }
-        return at == thread;
-    }
-
-    /// Who owns a monitor is not known here.
-    @SuppressWarnings(
-            "PMD.ReturnEmptyCollectionRatherThanNull") // So the JVM says that there are none.
+    /// Finds the threads that wait for each other's monitors.
     @InPlaceOf(type = BEAN, forPrograms = true)
     public static Thread[] findMonitorDeadlockedThreads0() {
-        return null;
+        return deadlocked(ProgramManagement::isBlocked);
+    }
+
+    private static boolean isBlocked(Thread thread) {
+        return thread.threadState() == Thread.State.BLOCKED;
+    }
+
+    @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // as the JVM does
+    private static Thread[] deadlocked(Predicate<Thread> waits) {
+        var waiting = Arrays.stream(getThreads()).filter(waits).toList();
+        int[] owners = owners(waiting);
+        var found = new ArrayList<Thread>();
+        for (int start = 0; start < owners.length; start++) {
+            int at = owners[start];
+            for (int i = 0; i < owners.length && at >= 0 && at != start; i++) {
+                at = owners[at];
+            }
+            if (at == start) {
+                found.add(waiting.get(start));
+            }
+        }
+        return found.isEmpty() ? null : found.toArray(Thread[]::new);
+    }
+
+    /// For each waiting thread, the index of the one that holds its monitor or lock, or -1.
+    private static int[] owners(List<Thread> waiting) {
+        var monitors =
+                waiting.stream().anyMatch(ProgramManagement::isBlocked)
+                        ? ProgramThreads.outside(() -> waiting.stream().map(Monitors::of).toList())
+                        : List.<Monitors>of();
+        int[] owners = new int[waiting.size()];
+        Arrays.fill(owners, -1);
+        for (int i = 0; i < owners.length; i++) {
+            for (int other = 0; other < owners.length; other++) {
+                if (isBlocked(waiting.get(i))
+                        ? monitors.get(other).owns(monitors.get(i).wanted())
+                        : LockOwners.of(waiting.get(i)) == waiting.get(other)) {
+                    owners[i] = other;
+                }
+            }
+        }
+        return owners;
     }
 }

@@ -1,57 +1,83 @@
 package java.net;
 
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Platform;
 import io.faultline.jdk.Sockets;
 
-/// The names of machines, in the place of those that the real machine knows.
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Replaces the C library's resolver: a lookup tries the program's own `/etc/hosts`, then the
+/// simulated DNS. The JDK's address cache and resolver providers run unchanged above it.
 public final class NameCalls {
+
+    private static final String RESOLVER = "java.net.Inet4AddressImpl";
 
     private NameCalls() {}
 
-    private static Sockets sockets() {
-        var jvm = ProgramThreads.jvm();
-        return jvm == null ? null : jvm.platform().sockets();
+    private static Platform platform() {
+        return ProgramThreads.jvm().platform();
     }
 
-    static InetAddress address(String name, int host) {
-        return new Inet4Address(name, host);
+    private static List<HostsEntry> hostsFile() {
+        return HostsEntry.parse(ProgramThreads.outside(platform()::hostsFile));
     }
 
-    @InPlaceOf(InetAddress.class)
-    public static InetAddress getLocalHost() throws UnknownHostException {
-        var sockets = sockets();
-        return sockets == null
-                ? InetAddress.getLocalHost()
-                : address(sockets.name(sockets.address()), sockets.address());
+    @InPlaceOf(type = "java.net.InetAddressImpl", forPrograms = true)
+    public static String getLocalHostName(Object resolver) {
+        return platform().hostName();
     }
 
-    @InPlaceOf(InetAddress.class)
-    public static InetAddress[] getAllByName0(String name, boolean isCached)
+    /// `getaddrinfo`.
+    @InPlaceOf(type = RESOLVER, forPrograms = true)
+    public static InetAddress[] lookupAllHostAddr(Object resolver, String name)
             throws UnknownHostException {
-        var sockets = sockets();
-        if (sockets == null) {
-            return InetAddress.getAllByName0(name, isCached);
+        var found = new ArrayList<InetAddress>();
+        for (var entry : hostsFile()) {
+            var address = new Inet4Address(name, entry.address);
+            if (entry.name.equalsIgnoreCase(name) && !found.contains(address)) {
+                found.add(address);
+            }
         }
-        int host = sockets.lookup(name);
+        if (found.isEmpty()) {
+            found.add(new Inet4Address(name, query(name)));
+        }
+        return found.toArray(new InetAddress[0]);
+    }
+
+    private static int query(String name) throws UnknownHostException {
+        int host = platform().sockets().lookup(name);
         if (host == Sockets.UNKNOWN) {
             throw new UnknownHostException(name + ": Name or service not known");
         }
-        return new InetAddress[] {address(name, host)};
+        return host;
+    }
+
+    /// `getnameinfo`.
+    @InPlaceOf(type = "java.net.InetAddressImpl", forPrograms = true)
+    public static String getHostByAddr(Object resolver, byte[] address)
+            throws UnknownHostException {
+        if (address.length != Integer.BYTES) {
+            throw new UnknownHostException();
+        }
+        int host = ByteBuffer.wrap(address).getInt();
+        for (var entry : hostsFile()) {
+            if (entry.address == host) {
+                return entry.name;
+            }
+        }
+        var sockets = platform().sockets();
+        var name = ProgramThreads.outside(() -> sockets.name(host));
+        if (name == null) {
+            throw new UnknownHostException();
+        }
+        return name;
     }
 
     /// Names belong to no domain.
     @InPlaceOf(type = "sun.net.dns.ResolverConfigurationImpl", forPrograms = true)
     public static String fallbackDomain0() {
         return "";
-    }
-
-    @InPlaceOf(InetAddress.class)
-    public static String getHostFromNameService(InetAddress address) {
-        var sockets = sockets();
-        if (sockets == null) {
-            return InetAddress.getHostFromNameService(address);
-        }
-        var name = address instanceof Inet4Address ipv4 ? sockets.name(ipv4.addressValue()) : null;
-        return name == null ? address.getHostAddress() : name;
     }
 }

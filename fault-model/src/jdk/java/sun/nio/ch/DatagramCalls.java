@@ -48,7 +48,7 @@ public final class DatagramCalls {
     private static int receive(UdpCalls socket, long address, int length) throws IOException {
         return Transfers.read(
                 address,
-                length,
+                Math.min(length, socket.available()),
                 (bytes, count) -> checkDatagram(call(() -> socket.read(bytes, 0, count))));
     }
 

@@ -36,6 +36,11 @@ abstract class Descriptor {
     /// The program needs it no longer.
     abstract void close();
 
+    /// Blocks the thread that has closed it, where `close` blocks on Linux.
+    void awaitClosed() {
+        // Only sockets linger.
+    }
+
     final int ready(int events) {
         return ready() & (events | ALWAYS);
     }

@@ -77,6 +77,7 @@ public final class Descriptors {
         var found = own == null ? null : own.open.remove(number);
         if (found != null) {
             close(found);
+            found.awaitClosed();
         }
     }
 

@@ -7,6 +7,7 @@ import sun.net.ConnectionResetException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.SocketException;
 
@@ -26,6 +27,7 @@ final class LinuxExceptions {
         var text = Errno.text(-result);
         throw switch (-result) {
             case Errno.ECONNREFUSED, Errno.ETIMEDOUT, Errno.ENOTCONN -> new ConnectException(text);
+            case Errno.EHOSTUNREACH -> new NoRouteToHostException(text);
             case Errno.EADDRINUSE, Errno.EADDRNOTAVAIL, Errno.EACCES -> new BindException(text);
             default -> new SocketException(text);
         };
@@ -37,7 +39,6 @@ final class LinuxExceptions {
     static int checkRead(int result, int wanted) throws IOException {
         return switch (result) {
             case 0 -> wanted == 0 ? 0 : IOStatus.EOF;
-            case -Errno.EAGAIN -> IOStatus.UNAVAILABLE;
             case -Errno.ECONNRESET, -Errno.EPIPE ->
                     throw new ConnectionResetException("Connection reset");
             default -> checkTransfer(result);
@@ -52,6 +53,7 @@ final class LinuxExceptions {
             return result;
         }
         if (result == -Errno.EAGAIN) {
+            EmptyPolls.charge();
             return IOStatus.UNAVAILABLE;
         }
         throw new IOException(Errno.text(-result));
@@ -61,6 +63,6 @@ final class LinuxExceptions {
         if (result == -Errno.ECONNREFUSED) {
             throw new PortUnreachableException();
         }
-        return result == -Errno.EAGAIN ? IOStatus.UNAVAILABLE : check(result);
+        return result == -Errno.EAGAIN ? checkTransfer(result) : check(result);
     }
 }

@@ -25,7 +25,10 @@ public final class NetCalls {
 
     private static final int SOL_SOCKET = 1;
     private static final int SO_REUSEADDR = 2;
+    private static final int IPPROTO_IP = 0;
+    private static final int IP_MULTICAST_IF = 32;
     private static final int IPPROTO_TCP = 6;
+    private static final String NAPI_ID = "SO_INCOMING_NAPI_ID";
 
     private NetCalls() {}
 
@@ -137,6 +140,7 @@ public final class NetCalls {
         var listener = tcp(file);
         var accepted = ProgramThreads.outside(listener::accept);
         if (accepted == null) {
+            EmptyPolls.charge();
             return IOStatus.UNAVAILABLE;
         }
         IOUtil.setfdVal(newFile, Descriptors.add(new SocketDescriptor(accepted)));
@@ -191,7 +195,9 @@ public final class NetCalls {
 
     @InPlaceOf(Net.class)
     public static int available(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file) ? Net.available(file) : socket(file).available();
+        return Descriptors.isReal(file)
+                ? Net.available(file)
+                : EmptyPolls.chargeIfZero(socket(file).available());
     }
 
     // Options
@@ -224,12 +230,15 @@ public final class NetCalls {
         check(call(() -> socket.setOption(level, option, value)));
     }
 
-    /// The number of an option that the JDK knows only on Linux.
-    private static int number(SocketOption<?> option) {
+    /// Returns the level and number of an option in `jdk.net.ExtendedSocketOptions`.
+    private static OptionKey key(SocketOption<?> option) {
         return switch (option.name()) {
-            case "TCP_KEEPIDLE" -> 4;
-            case "TCP_KEEPINTERVAL" -> 5;
-            case "TCP_KEEPCOUNT" -> 6;
+            case "IP_DONTFRAGMENT" -> new OptionKey(IPPROTO_IP, 10);
+            case NAPI_ID -> new OptionKey(SOL_SOCKET, 56);
+            case "TCP_KEEPIDLE" -> new OptionKey(IPPROTO_TCP, 4);
+            case "TCP_KEEPINTERVAL" -> new OptionKey(IPPROTO_TCP, 5);
+            case "TCP_KEEPCOUNT" -> new OptionKey(IPPROTO_TCP, 6);
+            case "TCP_QUICKACK" -> new OptionKey(IPPROTO_TCP, 12);
             default -> throw new UnsupportedOperationException("'" + option + "' not supported");
         };
     }
@@ -241,18 +250,20 @@ public final class NetCalls {
             SocketOption<?> option,
             Object value,
             boolean ipv6)
-            throws SocketException {
+            throws IOException {
         if (Descriptors.isReal(file)) {
             options.setOption(file, option, value, ipv6);
             return;
         }
-        try {
-            set(file, IPPROTO_TCP, number(option), (Integer) value);
-        } catch (SocketException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new SocketException(e.getMessage());
+        if (option.name().equals(NAPI_ID)) {
+            throw new SocketException("Attempt to set read only option " + option);
         }
+        var key = key(option);
+        set(
+                file,
+                key.level(),
+                key.name(),
+                value instanceof Boolean on ? on ? 1 : 0 : (Integer) value);
     }
 
     @InPlaceOf(ExtendedSocketOptions.class)
@@ -262,9 +273,21 @@ public final class NetCalls {
             SocketOption<?> option,
             boolean ipv6)
             throws SocketException {
-        return Descriptors.isReal(file)
-                ? options.getOption(file, option, ipv6)
-                : (Object) socket(file).option(IPPROTO_TCP, number(option));
+        if (Descriptors.isReal(file)) {
+            return options.getOption(file, option, ipv6);
+        }
+        var key = key(option);
+        int value = socket(file).option(key.level(), key.name());
+        return option.type() == Boolean.class ? (Object) (value != 0) : (Object) value;
+    }
+
+    @InPlaceOf(Net.class)
+    public static int sendOOB(FileDescriptor file, byte value) throws IOException {
+        if (Descriptors.isReal(file)) {
+            return Net.sendOOB(file, value);
+        }
+        var socket = tcp(file);
+        return LinuxExceptions.checkTransfer(call(() -> socket.writeUrgent(value)));
     }
 
     // What the machines do not have
@@ -273,11 +296,6 @@ public final class NetCalls {
     @InPlaceOf(UnixDomainSockets.class)
     public static boolean isSupported() {
         return !Descriptors.areOwn() && UnixDomainSockets.isSupported();
-    }
-
-    @InPlaceOf(Net.class)
-    public static int sendOOB(FileDescriptor file, byte one) throws IOException {
-        return Descriptors.isReal(file) ? Net.sendOOB(file, one) : check(-Errno.EOPNOTSUPP);
     }
 
     // Groups of machines: there is one interface by which these are reached.
@@ -296,6 +314,8 @@ public final class NetCalls {
     public static void setInterface4(FileDescriptor file, int by) throws IOException {
         if (Descriptors.isReal(file)) {
             Net.setInterface4(file, by);
+        } else {
+            set(file, IPPROTO_IP, IP_MULTICAST_IF, by);
         }
     }
 
@@ -303,6 +323,6 @@ public final class NetCalls {
     public static int getInterface4(FileDescriptor file) throws IOException {
         return Descriptors.isReal(file)
                 ? Net.getInterface4(file)
-                : ProgramThreads.jvm().platform().sockets().address();
+                : socket(file).option(IPPROTO_IP, IP_MULTICAST_IF);
     }
 }

@@ -37,7 +37,7 @@ public final class PollCalls {
 
     private static int await(Descriptor descriptor, int events, long millis) {
         return millis == 0
-                ? descriptor.ready(events)
+                ? EmptyPolls.chargeIfZero(descriptor.ready(events))
                 : descriptor.await(
                         events,
                         millis < 0 ? Descriptor.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis));
@@ -103,9 +103,10 @@ public final class PollCalls {
         if (!(Descriptors.find(set) instanceof PollSet found)) {
             throw new IOException(Errno.text(Errno.EBADF));
         }
-        if (timeout != 0) {
-            await(found, SocketCalls.IN, timeout);
+        if (timeout == 0) {
+            return EmptyPolls.chargeIfZero(found.take(array, most));
         }
+        await(found, SocketCalls.IN, timeout);
         return found.take(array, most);
     }
 }

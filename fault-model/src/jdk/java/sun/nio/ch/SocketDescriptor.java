@@ -1,6 +1,7 @@
 package sun.nio.ch;
 
 import io.faultline.jdk.SocketCalls;
+import io.faultline.jdk.TcpCalls;
 
 import java.util.function.IntSupplier;
 
@@ -42,5 +43,12 @@ final class SocketDescriptor extends Descriptor implements Stream {
     @Override
     void close() {
         calls.close();
+    }
+
+    @Override
+    void awaitClosed() {
+        if (calls instanceof TcpCalls tcp && tcp.linger() > 0) {
+            await(SocketCalls.HANGUP, tcp.linger());
+        }
     }
 }

@@ -17,7 +17,8 @@ public interface Platform {
     /// The device to which it writes unless that variable is set.
     String SDK_DEVICE = "/dev/antithesis";
 
-    /// What the clock has counted, in nanoseconds: it never goes back.
+    /// What the clock has counted, in nanoseconds: it never goes back. The origin differs between
+    /// hosts and between boots.
     long nanoTime();
 
     /// What the clock shows, in nanoseconds since 1970.
@@ -76,6 +77,9 @@ public interface Platform {
 
     /// Its network.
     Sockets sockets();
+
+    /// The text of the program's own `/etc/hosts`; empty if it has none.
+    String hostsFile();
 
     /// Its files; null if it sees those of the real machine.
     Folder folder();

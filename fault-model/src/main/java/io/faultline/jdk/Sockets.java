@@ -6,6 +6,9 @@ public interface Sockets {
     /// No machine has the name.
     int UNKNOWN = 0;
 
+    /// The TCP port that `InetAddress.isReachable` probes when it has no privilege to use ICMP.
+    int ECHO_PORT = 7;
+
     /// A new socket of TCP.
     TcpCalls tcp();
 

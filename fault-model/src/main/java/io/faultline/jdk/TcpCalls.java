@@ -21,4 +21,13 @@ public interface TcpCalls extends SocketCalls {
     ///
     /// @return 0
     int shutdown(boolean reading, boolean writing);
+
+    /// Writes one byte of urgent data, as `send` does with `MSG_OOB`.
+    ///
+    /// @return 1
+    int writeUrgent(byte value);
+
+    /// How long [#close] must block its caller at most, in nanoseconds (`SO_LINGER`). The wait ends
+    /// earlier when [#ready] reports [#HANGUP]: the peer has acknowledged all data.
+    long linger();
 }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
 /// A resident may put the others to sleep: that is a pause in which it alone goes on.
 @Entity
 public class Node implements Host {
+
+    /// The range of uptimes that a machine's monotonic clock starts from, in nanoseconds.
+    private static final long MAX_UPTIME = Duration.ofDays(30).toNanos();
 
     private final NodeId id;
     private final int index;
@@ -76,6 +80,7 @@ public class Node implements Host {
     private boolean hasPower = true;
     private int disk = 1;
     private double phase;
+    private OptionalLong nanoTimeOrigin = OptionalLong.empty();
 
     /// Something that slows the processor down. It is known by what is run when it is felt.
     ///
@@ -425,6 +430,9 @@ public class Node implements Host {
     }
 
     private void start() {
+        if (!hasPower) {
+            nanoTimeOrigin = OptionalLong.empty();
+        }
         up = true;
         hasPower = true;
         incarnation++;
@@ -767,6 +775,17 @@ public class Node implements Host {
     @NonEvent
     public NodeClock clock() {
         return clock;
+    }
+
+    /// The offset of `System.nanoTime` from the count of the [#clock]. It is random for each boot,
+    /// and survives a [#kill], as `CLOCK_MONOTONIC` does.
+    @NonEvent
+    public long nanoTimeOrigin() {
+        if (nanoTimeOrigin.isEmpty()) {
+            long random = Kronos.random("uptime/" + id).nextLong();
+            nanoTimeOrigin = OptionalLong.of(Math.floorMod(random, MAX_UPTIME));
+        }
+        return nanoTimeOrigin.getAsLong();
     }
 
     @NonEvent

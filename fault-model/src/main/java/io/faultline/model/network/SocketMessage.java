@@ -24,7 +24,9 @@ public sealed interface SocketMessage extends Message {
         /// Its end.
         FIN,
         /// There is no such connection, or no longer.
-        RST
+        RST,
+        /// The last byte of the segment is urgent data (RFC 6093).
+        URG
     }
 
     /// A piece of a TCP connection (RFC 9293).

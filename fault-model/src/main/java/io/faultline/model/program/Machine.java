@@ -96,7 +96,8 @@ public final class Machine {
     /// How many nanoseconds the clock of the node has counted. Like that of `System.nanoTime`, the
     /// number is for differences, and setting the clock does not change it.
     public long nanoTime() {
-        return GuestJvm.here().outside(() -> host().clock().counted());
+        var jvm = GuestJvm.here();
+        return jvm.outside(jvm.platform()::nanoTime);
     }
 
     /// Chance, which the seed of the run decides.

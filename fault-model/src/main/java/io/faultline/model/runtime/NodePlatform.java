@@ -16,6 +16,7 @@ import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.disk.RootDirectory;
+import io.faultline.model.runtime.net.HostsFile;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class NodePlatform implements Platform {
     private final ProgramDisk disk;
     private final Folder folder;
     private final long stepTakes;
+    private final long nanoTimeOrigin;
     private final boolean isSlowed;
     private final RandomStream chance;
     private final RandomStream order;
@@ -79,6 +81,7 @@ public final class NodePlatform implements Platform {
         this.ended = ended;
         this.disk = disk;
         this.stepTakes = command.stepTime().toNanos();
+        this.nanoTimeOrigin = guest.host().nanoTimeOrigin();
         this.isSlowed = disk != null; // A part of a service counts its tasks instead.
         this.folder =
                 disk != null
@@ -139,7 +142,7 @@ public final class NodePlatform implements Platform {
 
     @Override
     public long nanoTime() {
-        return guest.host().clock().counted();
+        return nanoTimeOrigin + guest.host().clock().counted();
     }
 
     @Override
@@ -226,6 +229,11 @@ public final class NodePlatform implements Platform {
     @Override
     public Sockets sockets() {
         return sockets;
+    }
+
+    @Override
+    public String hostsFile() {
+        return command.folder().map(HostsFile::read).orElse("");
     }
 
     @Override

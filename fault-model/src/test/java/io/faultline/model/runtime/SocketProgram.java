@@ -1,5 +1,7 @@
 package io.faultline.model.runtime;
 
+import jdk.net.ExtendedSocketOptions;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;
@@ -19,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.NetworkChannel;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -29,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -330,7 +334,7 @@ class SocketProgram {
                 + " "
                 + ends[0].getTrafficClass()
                 + " "
-                + ends[0].getOption(jdk.net.ExtendedSocketOptions.TCP_KEEPIDLE);
+                + ends[0].getOption(ExtendedSocketOptions.TCP_KEEPIDLE);
     }
 
     static Object channelIsNotBlocking() throws Exception {
@@ -564,5 +568,123 @@ class SocketProgram {
                     + DatagramChannel.open(StandardProtocolFamily.INET)
                             .getOption(StandardSocketOptions.SO_BROADCAST);
         }
+    }
+
+    static Object everySupportedOptionCanBeRead() throws Exception {
+        var values = new TreeSet<String>();
+        try (var client = SocketChannel.open();
+                var server = ServerSocketChannel.open();
+                var datagrams = DatagramChannel.open()) {
+            for (NetworkChannel channel : List.of(client, server, datagrams)) {
+                for (var option : channel.supportedOptions()) {
+                    var value = channel.getOption(option);
+                    values.add(option + (value instanceof Integer ? "" : "=" + value));
+                }
+            }
+        }
+        return values;
+    }
+
+    static Object extendedOptionsKeepTheirValues() throws Exception {
+        try (var client = SocketChannel.open();
+                var datagrams = DatagramChannel.open()) {
+            client.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
+            datagrams.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true);
+            return List.of(
+                    client.getOption(ExtendedSocketOptions.TCP_QUICKACK),
+                    datagrams.getOption(ExtendedSocketOptions.IP_DONTFRAGMENT),
+                    said(() -> client.setOption(ExtendedSocketOptions.SO_INCOMING_NAPI_ID, 1)));
+        }
+    }
+
+    static Object listenersShareAPortIfAllAskForIt() throws Exception {
+        try (var first = new ServerSocket();
+                var second = new ServerSocket()) {
+            first.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            second.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            first.bind(new InetSocketAddress(HERE, 0));
+            second.bind(first.getLocalSocketAddress());
+            for (int i = 0; i < 30; i++) {
+                new Socket(HERE, first.getLocalPort()).close();
+            }
+            first.accept().close();
+            second.accept().close();
+            return said(() -> new ServerSocket(first.getLocalPort(), 1, HERE));
+        }
+    }
+
+    private static String withUrgentData(boolean inline, String urgent) throws Exception {
+        var ends = pair();
+        ends[1].setOOBInline(inline);
+        for (byte value : bytes(urgent)) {
+            ends[0].getOutputStream().write('a');
+            ends[0].sendUrgentData(value);
+        }
+        ends[0].getOutputStream().write('z');
+        ends[0].close();
+        Thread.sleep(100);
+        return text(ends[1]);
+    }
+
+    static Object urgentDataIsDiscardedUnlessInline() throws Exception {
+        return withUrgentData(false, "1") + " " + withUrgentData(true, "1");
+    }
+
+    static Object urgentDataBecomesOrdinaryWhenMoreArrives() throws Exception {
+        return withUrgentData(false, "12");
+    }
+
+    static Object aDisconnectedChannelHasItsFirstAddressAgain() throws Exception {
+        try (var peer = DatagramChannel.open().bind(new InetSocketAddress(HERE, 0));
+                var channel = DatagramChannel.open().bind(null)) {
+            var first = channel.getLocalAddress();
+            channel.connect(peer.getLocalAddress());
+            boolean hasChanged = !first.equals(channel.getLocalAddress());
+            channel.disconnect();
+            return hasChanged + " " + first.equals(channel.getLocalAddress());
+        }
+    }
+
+    /// Closes a connection with unsent data and a linger time.
+    private static String lingering(int seconds, boolean isRead) throws Exception {
+        try (var server = server()) {
+            var client = SocketChannel.open(server.getLocalSocketAddress());
+            client.configureBlocking(false);
+            while (client.write(ByteBuffer.allocate(1 << 20)) > 0) {
+                Thread.sleep(20);
+            }
+            client.configureBlocking(true);
+            client.socket().setSoLinger(true, seconds);
+            return took(
+                    1000,
+                    () -> {
+                        if (isRead) {
+                            async(() -> {
+                                Thread.sleep(1000);
+                                return text(server.accept());
+                            });
+                        }
+                        client.close();
+                        return "closed";
+                    });
+        }
+    }
+
+    static Object closeLingersUntilTheTimeIsOver() throws Exception {
+        return lingering(1, false);
+    }
+
+    static Object closeLingersUntilAllHasArrived() throws Exception {
+        return lingering(30, true);
+    }
+
+    static Object aThreadThatReadsIsRunnable() throws Exception {
+        var ends = pair();
+        var reader = new Thread(() -> said(() -> ends[0].getInputStream().read()));
+        reader.start();
+        Thread.sleep(100);
+        var state = reader.getState();
+        ends[1].close();
+        return state;
     }
 }

@@ -69,6 +69,7 @@ final class Connection implements Ports.Holder {
     private long forgetAt = NEVER;
     private long answersInvalidAt;
     private long lastHeard;
+    private long lastProbe;
     private int probes;
     private int received;
     private long lastData;
@@ -83,7 +84,7 @@ final class Connection implements Ports.Holder {
         this.options = options;
         this.largest = stack.largestSegment(remote);
         this.sender = new Sender(this, Kronos.currentTime(), largest);
-        this.receiver = new Receiver(options.get(Option.SO_RCVBUF));
+        this.receiver = new Receiver(options);
         this.lastHeard = Kronos.currentTime();
     }
 
@@ -199,6 +200,33 @@ final class Connection implements Ports.Holder {
         return count;
     }
 
+    /// @return 1, or 0 if the send buffer is full
+    int writeUrgent(byte value) {
+        if (sender.held() >= room()) {
+            return 0;
+        }
+        sender.addUrgent(value);
+        return 1;
+    }
+
+    /// Whether the peer has acknowledged all data and the FIN, or never will.
+    boolean isFlushed() {
+        return isOver() || sender.isDone();
+    }
+
+    /// The value of `TCP_QUICKACK`.
+    boolean acknowledgesAtOnce() {
+        return !converses;
+    }
+
+    /// Sets `TCP_QUICKACK`. As on Linux, the next exchange of data may reset it.
+    void acknowledgeAtOnce(boolean atOnce) {
+        converses = !atOnce;
+        if (atOnce && state == State.OPEN && acknowledgeAt != NEVER) {
+            acknowledge();
+        }
+    }
+
     /// Whether small segments need not wait for an acknowledgement of those before them.
     boolean sendsAtOnce() {
         return options.has(Option.TCP_NODELAY) || sender.hasEnded();
@@ -275,6 +303,7 @@ final class Connection implements Ports.Holder {
             if (sender.held() < held && hasRoom()) {
                 changed.run();
             }
+            wakeAt(probeAt());
         }
         forgetIfDone();
     }
@@ -455,14 +484,17 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// When the other end is to be asked whether it is there, if nothing comes before.
+    /// When the next keepalive probe is due. Linux sends none while data is unsent or
+    /// unacknowledged (`tcp_keepalive_timer`), so only the retransmission timeout applies then.
     private long probeAt() {
-        return options.has(Option.SO_KEEPALIVE) && !isOver()
-                ? lastHeard
-                        + SECOND
-                                * (options.get(Option.TCP_KEEPIDLE)
-                                        + (long) probes * options.get(Option.TCP_KEEPINTVL))
-                : NEVER;
+        if (!options.has(Option.SO_KEEPALIVE) || isOver() || sender.held() > 0) {
+            return NEVER;
+        }
+        return Math.max(
+                Kronos.currentTime(),
+                probes == 0
+                        ? lastHeard + SECOND * options.get(Option.TCP_KEEPIDLE)
+                        : lastProbe + SECOND * options.get(Option.TCP_KEEPINTVL));
     }
 
     /// A time has come for which it wanted to be woken.
@@ -488,6 +520,7 @@ final class Connection implements Ports.Holder {
                 fail(ETIMEDOUT);
                 return;
             }
+            lastProbe = time;
             probe();
         }
         wakeAt(Math.min(Math.min(sender.due(), acknowledgeAt), Math.min(forgetAt, probeAt())));

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /// The names and addresses of the nodes of a run, as a name service knows them that never fails.
@@ -31,6 +32,7 @@ public final class NameService {
         this.nodes = nodes;
         this.network = network;
         nodes.forEach(node -> names.put(node.id().name(), node));
+        nodes.forEach(node -> names.putIfAbsent(node.id().name().toLowerCase(Locale.ROOT), node));
     }
 
     /// That of a system.
@@ -76,12 +78,12 @@ public final class NameService {
         return index < 0 || index >= nodes.size() ? null : stack(nodes.get(index));
     }
 
-    /// The address of a name, or [io.faultline.jdk.Sockets#UNKNOWN].
+    /// The address of a name, or [io.faultline.jdk.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
     int lookup(String name) {
         if (name.equalsIgnoreCase(LOCALHOST)) {
             return Address.LOOPBACK;
         }
-        var node = names.get(name);
+        var node = names.getOrDefault(name, names.get(name.toLowerCase(Locale.ROOT)));
         return node == null ? NetworkStack.UNKNOWN : FIRST + node.index();
     }
 

@@ -268,6 +268,9 @@ public class NetworkStack implements Endpoint, Sockets {
 
     /// A connection is of no use any more.
     void observe(Connection connection, int error) {
+        if (error == Errno.ECONNREFUSED && connection.remote().port() == ECHO_PORT) {
+            return; // For isReachable, this is success.
+        }
         peer(connection)
                 .ifPresent(peer ->
                         Kronos.observe(
@@ -399,15 +402,19 @@ public class NetworkStack implements Endpoint, Sockets {
 
     private Listener listener(Segment segment) {
         Listener found = null;
-        for (var listener : listeners.getOrDefault(segment.toPort(), List.of())) {
+        var candidates = listeners.getOrDefault(segment.toPort(), List.of());
+        for (var listener : candidates) {
             if (listener.local().host() == segment.to()) {
-                return listener;
+                found = listener;
+                break;
             }
             if (listener.local().host() == Address.ANY) {
                 found = listener;
             }
         }
-        return found;
+        return found == null
+                ? null
+                : Ports.balance(found, candidates, segment.from(), segment.fromPort());
     }
 
     private void accept(Segment syn, Listener listener) {
@@ -441,17 +448,19 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     private void take(Datagram datagram) {
-        boolean isForOne = !Address.isMulticast(datagram.to());
+        var receivers = new ArrayList<UdpSocket>(1);
         for (var socket : udpSockets.getOrDefault(datagram.toPort(), List.of())) {
             if (socket.isFor(datagram.to())
                     && socket.listensTo(datagram.from(), datagram.fromPort())) {
-                socket.arrives(datagram);
-                if (isForOne) {
-                    return;
-                }
+                receivers.add(socket);
             }
         }
-        if (isForOne) {
+        if (Address.isMulticast(datagram.to())) {
+            receivers.forEach(socket -> socket.arrives(datagram));
+        } else if (!receivers.isEmpty()) {
+            Ports.balance(receivers.getFirst(), receivers, datagram.from(), datagram.fromPort())
+                    .arrives(datagram);
+        } else {
             send(
                     new PortUnreachable(
                             datagram.to(),

@@ -29,9 +29,18 @@ final class Options {
         /// How much may arrive that it has not read; 0 if it has chosen nothing.
         SO_RCVBUF(1, 8, 0, MOST_CHOSEN),
         SO_KEEPALIVE(1, 9, 0, 1),
+        /// Whether urgent data is read with the other data, instead of being discarded.
+        SO_OOBINLINE(1, 10, 0, 1),
         SO_LINGER(1, 13, -1, ANY),
+        SO_REUSEPORT(1, 15, 0, 1),
+        /// The receive queue of the network card; 0 if it has none.
+        SO_INCOMING_NAPI_ID(1, 56, 0, 0),
         /// No router here prefers any packet to another.
         IP_TOS(0, 1, 0, ANY),
+        /// Whether a datagram that exceeds the MTU is refused, instead of being fragmented.
+        IP_MTU_DISCOVER(0, 10, 0, 1),
+        /// The address of the interface for multicast; 0 for the default.
+        IP_MULTICAST_IF(0, 32, 0, ANY),
         /// How far datagrams to groups of machines go: all are in one network.
         IP_MULTICAST_TTL(0, 33, 1, ANY),
         /// Whether the sender gets them, too.
@@ -42,7 +51,9 @@ final class Options {
         /// How many seconds it has for each answer.
         TCP_KEEPINTVL(6, 5, 75, ANY),
         /// How often it is asked.
-        TCP_KEEPCNT(6, 6, 9, ANY);
+        TCP_KEEPCNT(6, 6, 9, ANY),
+        /// Whether acknowledgements are sent without delay. A connection changes it by itself.
+        TCP_QUICKACK(6, 12, 1, 1);
 
         final int level;
         final int number;
@@ -57,10 +68,14 @@ final class Options {
             this.most = most;
         }
 
+        boolean is(int level, int number) {
+            return this.level == level && this.number == number;
+        }
+
         /// @return null if it is not known
         private static Option of(int level, int number) {
             return Stream.of(values())
-                    .filter(option -> option.level == level && option.number == number)
+                    .filter(option -> option.is(level, number))
                     .findFirst()
                     .orElse(null);
         }

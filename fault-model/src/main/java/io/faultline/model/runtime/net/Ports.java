@@ -36,6 +36,11 @@ final class Ports {
             return options().has(Option.SO_REUSEADDR);
         }
 
+        /// Whether it splits the traffic of its port with other holders (`SO_REUSEPORT`).
+        default boolean balances() {
+            return options().has(Option.SO_REUSEPORT);
+        }
+
         /// Whether it waits for connections, and so shares its port with no other that does.
         default boolean listens() {
             return false;
@@ -57,11 +62,25 @@ final class Ports {
         for (var holder : holders.getOrDefault(port, List.of())) {
             if (holder != wantedBy
                     && overlap(holder.local().host(), wantedBy.local().host())
-                    && !(holder.shares() && wantedBy.shares() && !holder.listens())) {
+                    && !(holder.shares() && wantedBy.shares() && !holder.listens())
+                    && !(holder.balances() && wantedBy.balances())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /// Returns the holder that gets a peer's traffic: `found` itself, or with `SO_REUSEPORT` any
+    /// candidate on the same address, but always the same one for this peer.
+    static <H extends Holder> H balance(H found, List<H> candidates, int host, int port) {
+        if (!found.balances()) {
+            return found;
+        }
+        var group =
+                candidates.stream()
+                        .filter(it -> it.balances() && it.local().equals(found.local()))
+                        .toList();
+        return group.get(Math.floorMod(host + port, group.size()));
     }
 
     private static boolean overlap(int one, int other) {

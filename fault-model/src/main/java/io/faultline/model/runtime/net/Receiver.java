@@ -2,6 +2,7 @@ package io.faultline.model.runtime.net;
 
 import io.faultline.model.network.SocketMessage.Flag;
 import io.faultline.model.network.SocketMessage.Segment;
+import io.faultline.model.runtime.net.Options.Option;
 
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -20,6 +21,7 @@ final class Receiver {
 
     private final ByteQueue arrived = new ByteQueue();
     private final NavigableMap<Long, Segment> early = new TreeMap<>();
+    private final Options options;
     private final boolean grows;
     private int size;
     private int readSinceGrowth;
@@ -27,10 +29,13 @@ final class Receiver {
     private long offered;
     private long end = NOWHERE;
 
-    /// @param size how many bytes it keeps for the program at most; 0 if it may grow
-    Receiver(int size) {
-        this.grows = size == 0;
-        this.size = grows ? INITIAL : size;
+    /// The number of unread bytes before the latest urgent byte; negative if none is unread.
+    private int urgentMark = -1;
+
+    Receiver(Options options) {
+        this.options = options;
+        this.grows = !options.has(Option.SO_RCVBUF);
+        this.size = grows ? INITIAL : options.get(Option.SO_RCVBUF);
     }
 
     /// The other end begins there.
@@ -46,7 +51,7 @@ final class Receiver {
 
     /// How many bytes the program can read.
     int available() {
-        return arrived.size();
+        return urgentMark > 0 && !options.has(Option.SO_OOBINLINE) ? urgentMark : arrived.size();
     }
 
     /// Whether nothing more comes after what can be read.
@@ -94,11 +99,29 @@ final class Receiver {
         if (segment.flag() == Flag.FIN) {
             end = segment.end() - 1;
         }
+        if (segment.flag() == Flag.URG) {
+            urgentMark = arrived.size() - 1; // As on Linux, an earlier one becomes ordinary data.
+            passUrgentMark();
+        }
         next = segment.end();
     }
 
+    /// Discards the urgent byte when it is next, unless the program wants it inline.
+    private void passUrgentMark() {
+        if (urgentMark == 0) {
+            urgentMark = -1;
+            if (!options.has(Option.SO_OOBINLINE)) {
+                arrived.take(1);
+            }
+        }
+    }
+
     int read(byte[] to, int offset, int length) {
-        int read = arrived.read(to, offset, length);
+        int read = arrived.read(to, offset, urgentMark > 0 ? Math.min(length, urgentMark) : length);
+        if (urgentMark > 0) {
+            urgentMark -= read;
+            passUrgentMark();
+        }
         readSinceGrowth += read;
         if (grows && readSinceGrowth >= size && size < MOST) {
             size = Math.min(2 * size, MOST);

@@ -27,6 +27,7 @@ final class Sender {
     private long next;
     private long windowEnd;
     private long smallEnd;
+    private long urgentEnd = NEVER;
     private long inFlight;
     private long sent;
     private long lastArrived;
@@ -112,6 +113,13 @@ final class Sender {
         transmit();
     }
 
+    /// Adds an urgent byte. There is one urgent pointer, so an earlier urgent byte that has not
+    /// been sent becomes ordinary data.
+    void addUrgent(byte value) {
+        urgentEnd = next + unsent.size() + 1;
+        add(new byte[] {value});
+    }
+
     /// Nothing more is added.
     void end() {
         ends = true;
@@ -124,7 +132,7 @@ final class Sender {
             return;
         }
         while (unsent.size() > 0) {
-            int size = Math.min(unsent.size(), largest);
+            int size = (int) Math.min(Math.min(unsent.size(), largest), urgentEnd - next);
             long free = Math.min(windowEnd - next, congestion.bytes() - inFlight);
             if (free < size) {
                 if (free <= 0 || !flights.isEmpty()) {
@@ -132,10 +140,11 @@ final class Sender {
                 }
                 size = (int) free;
             }
-            if (size < largest && smallEnd > acknowledged && !connection.sendsAtOnce()) {
+            boolean mayWait = urgentEnd == NEVER && !connection.sendsAtOnce();
+            if (size < largest && smallEnd > acknowledged && mayWait) {
                 break; // Nagle's algorithm (RFC 896): one small segment at a time.
             }
-            depart(Flag.NONE, unsent.take(size));
+            departData(size);
             if (size < largest) {
                 smallEnd = next;
             }
@@ -162,9 +171,17 @@ final class Sender {
         return true;
     }
 
+    private void departData(int size) {
+        boolean isUrgent = next + size == urgentEnd;
+        if (isUrgent) {
+            urgentEnd = NEVER;
+        }
+        depart(isUrgent ? Flag.URG : Flag.NONE, unsent.take(size));
+    }
+
     private void depart(Flag flag, byte[] bytes) {
-        var flight =
-                new Flight(next, next + bytes.length + (flag == Flag.NONE ? 0 : 1), flag, bytes);
+        int control = flag == Flag.SYN || flag == Flag.FIN ? 1 : 0;
+        var flight = new Flight(next, next + bytes.length + control, flag, bytes);
         next = flight.to;
         inFlight += flight.size();
         flight.sentAt = Kronos.currentTime();

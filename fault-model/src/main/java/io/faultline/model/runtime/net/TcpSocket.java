@@ -15,6 +15,8 @@ import io.faultline.jdk.Address;
 import io.faultline.jdk.TcpCalls;
 import io.faultline.model.runtime.net.Options.Option;
 
+import java.util.concurrent.TimeUnit;
+
 /// A socket of TCP: it listens, or is one end of a connection, or neither yet.
 final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
 
@@ -157,15 +159,30 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
 
     @Override
     public int write(byte[] from, int offset, int length) {
-        if (connection == null || connection.isConnecting()) {
-            return connection == null ? -EPIPE : -EAGAIN;
-        }
-        int error = connection.takeError();
-        if (error != 0 || hasEnded || connection.isOver()) {
-            return error != 0 ? -error : -EPIPE;
+        int error = takeWriteError();
+        if (error != 0) {
+            return -error;
         }
         int written = connection.write(from, offset, length);
         return written == 0 && length > 0 ? -EAGAIN : written;
+    }
+
+    @Override
+    public int writeUrgent(byte value) {
+        int error = takeWriteError();
+        if (error != 0) {
+            return -error;
+        }
+        return connection.writeUrgent(value) == 0 ? -EAGAIN : 1;
+    }
+
+    /// @return 0 if the socket can be written
+    private int takeWriteError() {
+        if (connection == null || connection.isConnecting()) {
+            return connection == null ? EPIPE : EAGAIN;
+        }
+        int error = connection.takeError();
+        return error == 0 && (hasEnded || connection.isOver()) ? EPIPE : error;
     }
 
     @Override
@@ -184,6 +201,13 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
 
     @Override
     public int ready() {
+        if (isClosed && linger() > 0) {
+            return 0;
+        }
+        return isClosed ? IN | OUT | HANGUP : readyWhileOpen();
+    }
+
+    private int readyWhileOpen() {
         if (listener != null) {
             return listener.isEmpty() ? 0 : IN;
         }
@@ -204,9 +228,20 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
     }
 
     @Override
+    public int option(int level, int option) {
+        if (connection != null && Option.TCP_QUICKACK.is(level, option)) {
+            return connection.acknowledgesAtOnce() ? 1 : 0;
+        }
+        return super.option(level, option);
+    }
+
+    @Override
     public int setOption(int level, int option, int value) {
         int result = super.setOption(level, option, value);
         if (connection != null) {
+            if (Option.TCP_QUICKACK.is(level, option)) {
+                connection.acknowledgeAtOnce(value != 0);
+            }
             connection.optionsChanged();
         }
         return result;
@@ -232,8 +267,18 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
             stack.remove(listener);
         } else if (connection != null) {
             connection.close(options().get(Option.SO_LINGER) == 0);
+            if (linger() > 0) {
+                connection.tell(this::changed);
+            }
         } else if (local.port() != 0) {
             stack.tcpPorts().release(local.port(), this);
         }
+    }
+
+    @Override
+    public long linger() {
+        return connection == null || connection.isFlushed()
+                ? 0
+                : TimeUnit.SECONDS.toNanos(Math.max(0, options().get(Option.SO_LINGER)));
     }
 }

@@ -31,10 +31,14 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
 
     private static final int HEAD = 512;
 
+    /// The payload that fits into one Ethernet frame.
+    private static final int LARGEST_UNFRAGMENTED = 1472;
+
     private final NetworkStack stack;
     private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
     private final Set<Integer> groups = new HashSet<>(); // asked for members, never iterated
     private Address local = new Address(Address.ANY, 0);
+    private int boundHost = Address.ANY;
     private Address remote;
     private Address sender;
     private int used;
@@ -62,6 +66,7 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
             return -EADDRINUSE;
         }
         local = new Address(host, chosen);
+        boundHost = host;
         stack.add(this);
         return 0;
     }
@@ -88,6 +93,7 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
     @Override
     public void disconnect() {
         remote = null;
+        local = new Address(boundHost, local.port());
     }
 
     private int bindIfNeeded() {
@@ -104,7 +110,8 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
         if (error != 0) {
             return -takeError();
         }
-        if (length > LARGEST) {
+        boolean mustFit = options().has(Option.IP_MTU_DISCOVER) && !stack.has(to.host());
+        if (length > (mustFit ? LARGEST_UNFRAGMENTED : LARGEST)) {
             return -EMSGSIZE;
         }
         if (to.host() == Address.BROADCAST) {

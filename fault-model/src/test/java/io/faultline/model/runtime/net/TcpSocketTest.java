@@ -258,6 +258,39 @@ class TcpSocketTest {
         assertThat(lan.read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
 
+    private static void keepAliveEverySecond(Lan lan, TcpCalls socket) {
+        for (var option : List.of(Option.TCP_KEEPIDLE, Option.TCP_KEEPINTVL, Option.SO_KEEPALIVE)) {
+            lan.now(() -> socket.setOption(option.level, option.number, 1));
+        }
+    }
+
+    @Test
+    void keepAliveSendsNoProbesWhileDataIsUnacknowledged() {
+        var lan = Lan.of(2, 10).during(500, 100_000_000, cutOff(1));
+        var ends = lan.connection();
+        keepAliveEverySecond(lan, ends[0]);
+        lan.pass(600).write(ends[0], "request");
+        assertThat(lan.pass(900_000).read(ends[0])).isEqualTo("" + -EAGAIN);
+        assertThat(lan.pass(150_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
+    }
+
+    @Test
+    void keepAliveResumesWhenTheDataIsAcknowledged() {
+        var lan = Lan.of(2, 10).during(500, 100_000_000, cutOff(1));
+        var ends = lan.connection();
+        keepAliveEverySecond(lan, ends[0]);
+        lan.write(ends[0], "request");
+        assertThat(lan.pass(11_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
+    }
+
+    @Test
+    void keepAliveCanBeEnabledAfterALongSilence() {
+        var lan = Lan.of(2, 10);
+        var ends = lan.connection();
+        keepAliveEverySecond(lan.pass(60_000), ends[0]);
+        assertThat(lan.pass(60_000).read(ends[0])).isEqualTo("" + -EAGAIN);
+    }
+
     @Test
     void whoDoesNotReadHoldsUpWhoWrites() {
         var lan = Lan.of(2, 10);

@@ -1,0 +1,30 @@
+package sun.nio.ch;
+
+import io.faultline.jdk.TimeSlice;
+
+/// Charges a thread for system calls that find nothing to do.
+///
+/// Such a call takes about half a microsecond, far more than an iteration of a plain loop. Without
+/// this charge, a loop that polls would make that many more calls per virtual second than on Linux.
+final class EmptyPolls {
+
+    /// The cost of one call in points of a [TimeSlice], which are worth 2 ns each.
+    private static final int POINTS = 250;
+
+    private EmptyPolls() {}
+
+    /// Shortens the thread's time slice. It is preempted in its own code, never inside the JDK.
+    static void charge() {
+        TimeSlice.resume(Math.max(0, TimeSlice.suspend() - POINTS));
+    }
+
+    /// Charges for a call that has counted no events or bytes.
+    ///
+    /// @return `count`
+    static int chargeIfZero(int count) {
+        if (count == 0) {
+            charge();
+        }
+        return count;
+    }
+}
