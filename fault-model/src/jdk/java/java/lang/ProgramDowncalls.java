@@ -1,28 +1,35 @@
 package java.lang;
 
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.Refusal;
+import io.faultline.jdk.natives.Downcall;
 
-import jdk.internal.foreign.abi.ABIDescriptor;
-import jdk.internal.foreign.abi.VMStorage;
+import jdk.internal.foreign.abi.AbstractLinker;
+import jdk.internal.foreign.abi.LinkerOptions;
 
-import java.lang.invoke.MethodType;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 
-/// Refuses native functions to a program that obtains the `Linker` through a method handle, as
-/// Netty 4.2 does. It gets the same exception as from a direct call, and can fall back to Java.
+/// Links a program to the simulated C library. The calls are replaced inside the JDK, because some
+/// libraries, such as Netty 4.2, reach the `Linker` through method handles.
 public final class ProgramDowncalls {
 
     private ProgramDowncalls() {}
 
-    @InPlaceOf(type = "jdk.internal.foreign.abi.NativeEntryPoint", forPrograms = true)
-    public static long makeDowncallStub(
-            MethodType type,
-            ABIDescriptor abi,
-            VMStorage[] arguments,
-            VMStorage[] results,
-            boolean needsReturnBuffer,
-            int capturedState,
-            boolean needsTransition) {
-        throw new UnsupportedOperationException(Refusal.NATIVE + "functions of libraries");
+    @InPlaceOf(value = AbstractLinker.class, forPrograms = true)
+    public static MethodHandle downcallHandle0(
+            AbstractLinker linker, FunctionDescriptor function, Linker.Option... options) {
+        boolean capturesErrno = LinkerOptions.forDowncall(function, options).hasCapturedCallState();
+        return ProgramThreads.outside(new Downcall(function, capturesErrno)::handle);
+    }
+
+    @InPlaceOf(value = AbstractLinker.UpcallStubFactory.class, forPrograms = true)
+    public static MemorySegment makeStub(
+            AbstractLinker.UpcallStubFactory factory, MethodHandle target, Arena arena) {
+        throw new UnsupportedOperationException(
+                "no simulated C function takes a callback; configure the program to do without"
+                        + " upcalls (see docs/guide/native-code.md)");
     }
 }

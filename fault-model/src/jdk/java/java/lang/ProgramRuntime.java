@@ -3,7 +3,6 @@ package java.lang;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Refusal;
 
-import java.lang.foreign.Linker;
 import java.util.concurrent.locks.LockSupport;
 
 /// What `Runtime` and the operating system say to a program, and how it ends.
@@ -89,14 +88,6 @@ public final class ProgramRuntime {
             throw new UnsatisfiedLinkError(Refusal.NATIVE + name);
         }
         runtime.loadLibrary0(by, name);
-    }
-
-    @InPlaceOf(value = Linker.class, in = InPlaceOf.PROGRAMS)
-    public static Linker nativeLinker() {
-        if (ProgramThreads.jvm() != null) {
-            throw new UnsupportedOperationException(Refusal.NATIVE + "functions of libraries");
-        }
-        return Linker.nativeLinker();
     }
 
     @InPlaceOf(Runtime.class)

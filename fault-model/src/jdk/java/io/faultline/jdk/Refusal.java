@@ -17,21 +17,26 @@ public final class Refusal {
     public static void unlessOutside(String method) {
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {
-            refuse(jvm, method);
+            refuse(
+                    jvm,
+                    what(method) + ", which is not supported in virtual time; " + remedy(method));
         }
     }
 
-    private static void refuse(SimulatedJvm jvm, String method) {
+    /// Ends the run in which a JNI library makes a call that cannot be simulated.
+    ///
+    /// @param why the reason and the remedy
+    public static void ofNativeCall(String function, String why) {
+        refuse(ProgramThreads.jvm(), "runs native code that calls " + function + ": " + why);
+    }
+
+    private static void refuse(SimulatedJvm jvm, String what) {
         var place =
                 FRAMES.walk(frames ->
                         frames.map(StackWalker.StackFrame::toStackTraceElement)
                                 .filter(frame -> frame.getModuleName() == null)
                                 .findFirst());
-        jvm.refuse(
-                place.map(StackTraceElement::toString).orElse("the JDK")
-                        + " "
-                        + what(method)
-                        + ", which is not supported in virtual time");
+        jvm.refuse(place.map(StackTraceElement::toString).orElse("the JDK") + " " + what);
     }
 
     private static String what(String method) {
@@ -39,5 +44,22 @@ public final class Refusal {
             return "starts or looks up another process";
         }
         return "needs " + method;
+    }
+
+    private static String remedy(String method) {
+        if (method.startsWith("java.lang.Process")) {
+            return "declare that process as another entry of programs, or turn off the feature";
+        }
+        if (method.startsWith("sun.nio.ch.UnixDomain")) {
+            return "use a TCP socket on localhost instead";
+        }
+        if (method.startsWith("java.net.") || method.startsWith("sun.nio.ch.")) {
+            return "use plain TCP or UDP sockets over IPv4, or turn off the feature";
+        }
+        if (method.startsWith("sun.security.") || method.startsWith("com.sun.security.")) {
+            return "use a security provider or login module that is written in Java";
+        }
+        return "turn off the feature that makes this call, or put a replacement for the calling"
+                + " class first on the class path";
     }
 }

@@ -1,0 +1,384 @@
+package io.faultline.jdk.natives;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
+import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
+
+import io.faultline.jdk.Errno;
+
+import jdk.internal.util.Architecture;
+
+import sun.nio.ch.DirectBuffer;
+import sun.nio.ch.FileChannelImpl;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotLinkException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// The file functions of the simulated C library. They use `java.nio` on the calling thread, and so
+/// the same simulated disk as the program's Java code.
+final class NativeFiles {
+
+    static final int ENOMEM = 12;
+    static final int USER = 1000;
+
+    private static final int ENOTDIR = 20;
+    private static final int EISDIR = 21;
+    private static final int ENOTEMPTY = 39;
+
+    /// Above the descriptors of Java's own files, which a program can obtain by reflection.
+    private static final int FIRST_DESCRIPTOR = 1 << 24;
+
+    // From asm-generic/fcntl.h, asm-generic/mman-common.h and linux/stat.h.
+    private static final int O_ACCMODE = 3;
+    private static final int O_RDONLY = 0;
+    private static final int O_WRONLY = 1;
+    private static final int O_CREAT = 0x40;
+    private static final int O_EXCL = 0x80;
+    private static final int O_TRUNC = 0x200;
+    private static final int O_APPEND = 0x400;
+    private static final int O_DSYNC = 0x1000;
+    private static final int F_GETFD = 1;
+    private static final int F_SETFD = 2;
+    private static final int F_GETFL = 3;
+    private static final int F_GETLK = 5;
+    private static final int F_SETLK = 6;
+    private static final int F_SETLKW = 7;
+    private static final short F_UNLCK = 2;
+    private static final int PROT_WRITE = 2;
+    private static final int MAP_SHARED = 1;
+    private static final int MAP_FIXED = 0x10;
+    private static final int MAP_ANONYMOUS = 0x20;
+    private static final int REGULAR = 0x8000 | 0x1A4;
+    private static final int DIRECTORY = 0x4000 | 0x1ED;
+    private static final int LINK = 0xA000 | 0x1FF;
+
+    private static final class OpenFile {
+        private final FileChannel channel;
+        private final int flags;
+        private final int mode;
+        private final long inode;
+        private long modified;
+
+        OpenFile(FileChannel channel, int flags, BasicFileAttributes attributes, long inode) {
+            this.channel = channel;
+            this.flags = flags;
+            this.mode = mode(attributes);
+            this.inode = inode;
+            this.modified = attributes.lastModifiedTime().to(TimeUnit.SECONDS);
+        }
+    }
+
+    private final NativeProcess process;
+    private final Map<Integer, OpenFile> open = new HashMap<>();
+    private final Map<Long, ByteBuffer> mappings = new HashMap<>();
+
+    /// Inode numbers by file key, counted per process because the real ones differ in each run.
+    private final Map<Object, Long> inodes = new HashMap<>();
+
+    private long lastInode;
+
+    NativeFiles(NativeProcess process) {
+        this.process = process;
+    }
+
+    /// Returns the `errno` that corresponds to an exception.
+    static int errno(IOException failure) {
+        var message = String.valueOf(failure.getMessage());
+        return switch (failure) {
+            case NoSuchFileException _ -> Errno.ENOENT;
+            case FileAlreadyExistsException _ -> Errno.EEXIST;
+            case AccessDeniedException _ -> Errno.EACCES;
+            case DirectoryNotEmptyException _ -> ENOTEMPTY;
+            case NotLinkException _ -> Errno.EINVAL;
+            case IOException _ when message.endsWith(Errno.text(Errno.ENOSPC)) -> Errno.ENOSPC;
+            case IOException _ when message.endsWith(Errno.text(Errno.EBADF)) -> Errno.EBADF;
+            case IOException _ when message.endsWith("Is a directory") -> EISDIR;
+            case IOException _ when message.endsWith("Not a directory") -> ENOTDIR;
+            default -> Errno.EIO;
+        };
+    }
+
+    private static Path path(long name) {
+        return Path.of(NativeHeap.text(name));
+    }
+
+    private static BasicFileAttributes attributes(Path path, LinkOption... options)
+            throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class, options);
+    }
+
+    private static int mode(BasicFileAttributes attributes) {
+        return attributes.isSymbolicLink() ? LINK : attributes.isDirectory() ? DIRECTORY : REGULAR;
+    }
+
+    private long inode(BasicFileAttributes attributes) {
+        return inodes.computeIfAbsent(attributes.fileKey(), _ -> ++lastInode);
+    }
+
+    private OpenFile file(int descriptor) throws IOException {
+        if (descriptor >= 0 && descriptor < FIRST_DESCRIPTOR) {
+            throw new UnsupportedOperationException(
+                    "the descriptor must come from the C function open; use Java's own methods on"
+                            + " files and sockets that Java opened");
+        }
+        var file = open.get(descriptor);
+        if (file == null) {
+            throw new IOException(Errno.text(Errno.EBADF));
+        }
+        return file;
+    }
+
+    /// Returns an open file, unless it was opened with the given access mode.
+    private OpenFile file(int descriptor, int forbiddenMode) throws IOException {
+        var file = file(descriptor);
+        if ((file.flags & O_ACCMODE) == forbiddenMode) {
+            throw new IOException(Errno.text(Errno.EBADF));
+        }
+        return file;
+    }
+
+    long open(long name, int flags) throws IOException {
+        var options = new HashSet<OpenOption>();
+        options.add(StandardOpenOption.READ);
+        if ((flags & (O_ACCMODE | O_CREAT)) != O_RDONLY) {
+            options.add(StandardOpenOption.WRITE);
+        }
+        if ((flags & O_CREAT) != 0) {
+            options.add(
+                    (flags & O_EXCL) == 0
+                            ? StandardOpenOption.CREATE
+                            : StandardOpenOption.CREATE_NEW);
+        }
+        if ((flags & O_TRUNC) != 0) {
+            options.add(StandardOpenOption.TRUNCATE_EXISTING);
+        }
+        if ((flags & O_DSYNC) != 0) {
+            options.add(StandardOpenOption.DSYNC);
+        }
+        var path = path(name);
+        var channel = FileChannel.open(path, options);
+        if (channel instanceof FileChannelImpl interruptible) {
+            interruptible.setUninterruptible();
+        }
+        var attributes = attributes(path);
+        int descriptor = FIRST_DESCRIPTOR;
+        while (open.containsKey(descriptor)) {
+            descriptor++;
+        }
+        open.put(descriptor, new OpenFile(channel, flags, attributes, inode(attributes)));
+        return descriptor;
+    }
+
+    long close(int descriptor) throws IOException {
+        var file = file(descriptor);
+        open.remove(descriptor);
+        file.channel.close();
+        return 0;
+    }
+
+    private static ByteBuffer buffer(long address, long size) {
+        return NativeHeap.at(address, Math.min(size, 1 << 30)).asByteBuffer();
+    }
+
+    long read(int descriptor, long to, long size) throws IOException {
+        return Math.max(0, file(descriptor, O_WRONLY).channel.read(buffer(to, size)));
+    }
+
+    long read(int descriptor, long to, long size, long position) throws IOException {
+        return Math.max(0, file(descriptor, O_WRONLY).channel.read(buffer(to, size), position));
+    }
+
+    long write(int descriptor, long from, long size) throws IOException {
+        if (descriptor == 1 || descriptor == 2) {
+            process.jvm().print(NativeHeap.at(from, size).toArray(JAVA_BYTE), descriptor == 2);
+            return size;
+        }
+        var file = changing(descriptor);
+        if ((file.flags & O_APPEND) != 0) {
+            file.channel.position(file.channel.size());
+        }
+        return file.channel.write(buffer(from, size));
+    }
+
+    long write(int descriptor, long from, long size, long position) throws IOException {
+        return changing(descriptor).channel.write(buffer(from, size), position);
+    }
+
+    private OpenFile changing(int descriptor) throws IOException {
+        var file = file(descriptor, O_RDONLY);
+        file.modified = TimeUnit.NANOSECONDS.toSeconds(process.jvm().epochNanos());
+        return file;
+    }
+
+    long seek(int descriptor, long offset, int whence) throws IOException {
+        var channel = file(descriptor).channel;
+        long position =
+                switch (whence) {
+                    case 0 -> offset;
+                    case 1 -> channel.position() + offset;
+                    case 2 -> channel.size() + offset;
+                    default -> -1;
+                };
+        return position < 0 ? process.fail(Errno.EINVAL) : channel.position(position).position();
+    }
+
+    long truncate(int descriptor, long size) throws IOException {
+        var channel = changing(descriptor).channel;
+        if (size > channel.size()) {
+            channel.write(ByteBuffer.allocate(1), size - 1);
+        } else {
+            long position = channel.position();
+            channel.truncate(size).position(position);
+        }
+        return 0;
+    }
+
+    long sync(int descriptor, boolean metadata) throws IOException {
+        file(descriptor).channel.force(metadata);
+        return 0;
+    }
+
+    /// A host has one process, and POSIX record locks never conflict within a process.
+    long control(int descriptor, int command, long argument) throws IOException {
+        var file = file(descriptor);
+        return switch (command) {
+            case F_GETFD, F_SETFD, F_SETLK, F_SETLKW -> 0;
+            case F_GETFL -> file.flags;
+            case F_GETLK -> {
+                NativeHeap.at(argument, Short.BYTES).set(JAVA_SHORT_UNALIGNED, 0, F_UNLCK);
+                yield 0;
+            }
+            default -> process.fail(Errno.EINVAL);
+        };
+    }
+
+    long status(long name, long to, LinkOption... options) throws IOException {
+        var attributes = attributes(path(name), options);
+        long modified = attributes.lastModifiedTime().to(TimeUnit.SECONDS);
+        long size = attributes.isDirectory() ? NativeHeap.PAGE : attributes.size();
+        return fill(to, inode(attributes), mode(attributes), size, modified);
+    }
+
+    long statusOfOpen(int descriptor, long to) throws IOException {
+        var file = file(descriptor);
+        long size = file.mode == DIRECTORY ? NativeHeap.PAGE : file.channel.size();
+        return fill(to, file.inode, file.mode, size, file.modified);
+    }
+
+    /// Fills a `struct stat`, which x86-64 lays out differently from asm-generic/stat.h.
+    private long fill(long address, long inode, int mode, long size, long modified) {
+        boolean isX64 = Architecture.isX64();
+        var stat = NativeHeap.at(address, isX64 ? 144 : 128).fill((byte) 0);
+        stat.set(JAVA_LONG_UNALIGNED, 0, 1);
+        stat.set(JAVA_LONG_UNALIGNED, 8, inode);
+        stat.set(JAVA_INT_UNALIGNED, isX64 ? 16 : 20, inodes.containsValue(inode) ? 1 : 0);
+        stat.set(JAVA_INT_UNALIGNED, isX64 ? 24 : 16, mode);
+        stat.set(JAVA_INT_UNALIGNED, isX64 ? 28 : 24, USER);
+        stat.set(JAVA_INT_UNALIGNED, isX64 ? 32 : 28, USER);
+        stat.set(JAVA_LONG_UNALIGNED, 48, size);
+        stat.set(JAVA_INT_UNALIGNED, 56, NativeHeap.PAGE);
+        stat.set(JAVA_LONG_UNALIGNED, 64, Math.ceilDiv(size, 512));
+        for (int time = 72; time <= 104; time += 16) {
+            stat.set(JAVA_LONG_UNALIGNED, time, modified);
+        }
+        return 0;
+    }
+
+    long access(long name, int mode) throws IOException {
+        var path = path(name);
+        attributes(path);
+        boolean isDenied =
+                (mode & 2) != 0 && !Files.isWritable(path)
+                        || (mode & 1) != 0 && !Files.isExecutable(path);
+        return isDenied ? process.fail(Errno.EACCES) : 0;
+    }
+
+    long remove(long name, boolean isDirectory) throws IOException {
+        var path = path(name);
+        var attributes = attributes(path, LinkOption.NOFOLLOW_LINKS);
+        if (attributes.isDirectory() != isDirectory) {
+            return process.fail(isDirectory ? ENOTDIR : EISDIR);
+        }
+        Files.delete(path);
+        inodes.remove(attributes.fileKey());
+        return 0;
+    }
+
+    long rename(long from, long to) throws IOException {
+        var target = path(to);
+        var replaced =
+                Files.exists(target, LinkOption.NOFOLLOW_LINKS)
+                        ? attributes(target, LinkOption.NOFOLLOW_LINKS).fileKey()
+                        : null;
+        Files.move(path(from), target, StandardCopyOption.ATOMIC_MOVE);
+        inodes.remove(replaced);
+        return 0;
+    }
+
+    long makeDirectory(long name) throws IOException {
+        Files.createDirectory(path(name));
+        return 0;
+    }
+
+    long readLink(long name, long to, long size) throws IOException {
+        var target = Files.readSymbolicLink(path(name)).toString().getBytes(StandardCharsets.UTF_8);
+        int length = (int) Math.min(size, target.length);
+        buffer(to, length).put(target, 0, length);
+        return length;
+    }
+
+    long map(long size, int protection, int flags, int descriptor, long position)
+            throws IOException {
+        if ((flags & MAP_FIXED) != 0) {
+            throw new UnsupportedOperationException("the flags must not include MAP_FIXED");
+        }
+        if (size == 0) {
+            return process.fail(Errno.EINVAL);
+        }
+        if ((flags & MAP_ANONYMOUS) != 0) {
+            long address = process.heap().allocate(size, NativeHeap.PAGE);
+            return address == 0 ? process.fail(ENOMEM) : address;
+        }
+        var channel = file(descriptor).channel;
+        if (size > Integer.MAX_VALUE || position + size > channel.size()) {
+            return process.fail(ENOMEM); // Java would extend the file.
+        }
+        var writable = (flags & MAP_SHARED) == 0 ? MapMode.PRIVATE : MapMode.READ_WRITE;
+        var mode = (protection & PROT_WRITE) == 0 ? MapMode.READ_ONLY : writable;
+        var mapping = channel.map(mode, position, size);
+        long address = ((DirectBuffer) mapping).address();
+        mappings.put(address, mapping);
+        return address;
+    }
+
+    long unmap(long address, long size) {
+        if (process.heap().has(address, size)) {
+            process.heap().free(address);
+        } else if (mappings.get(address) instanceof ByteBuffer whole && whole.capacity() == size) {
+            ((DirectBuffer) mappings.remove(address)).cleaner().clean();
+        } else {
+            throw new UnsupportedOperationException("the range must be one whole mapping");
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,105 @@
+package io.faultline.jdk.natives;
+
+import io.faultline.jdk.Errno;
+import io.faultline.jdk.SimulatedJvm;
+
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The state that the simulated C library keeps for one process.
+public final class NativeProcess {
+
+    /// The processes that have used the library. One thread runs at a time.
+    private static final List<NativeProcess> ALL = new ArrayList<>();
+
+    private final SimulatedJvm jvm;
+    private final NativeHeap heap = new NativeHeap();
+    private final NativeFiles files = new NativeFiles(this);
+    private final Map<String, Long> constants = new HashMap<>();
+
+    /// One cell serves all threads: no other thread runs between a call's return and the next call.
+    private final MemorySegment errno = NativeHeap.at(heap.allocate(Integer.BYTES), Integer.BYTES);
+
+    /// The result of the next `dlerror`.
+    String linkError;
+
+    private NativeProcess(SimulatedJvm jvm) {
+        this.jvm = jvm;
+    }
+
+    /// Returns the process of the calling thread, or null outside programs.
+    static NativeProcess here() {
+        var jvm = ProgramThreads.jvm();
+        if (jvm == null) {
+            return null;
+        }
+        for (var process : ALL) {
+            if (process.jvm == jvm) {
+                return process;
+            }
+        }
+        ALL.add(new NativeProcess(jvm));
+        return ALL.getLast();
+    }
+
+    /// Frees the memory of the processes that have ended. No thread of a program may be running.
+    public static void release() {
+        for (int i = ALL.size(); --i >= 0; ) {
+            if (ALL.get(i).jvm.isOver()) {
+                ALL.remove(i).heap.freeAll();
+            }
+        }
+    }
+
+    /// Calls a function of [Libc]. If it fails, the result is -1 and `errno` is set.
+    long call(String function, long... arguments) {
+        try {
+            return Libc.function(function).call(this, arguments);
+        } catch (IOException e) {
+            return fail(NativeFiles.errno(e));
+        }
+    }
+
+    /// Sets `errno` to a number of [Errno], and returns -1.
+    long fail(int number) {
+        errno.set(ValueLayout.JAVA_INT, 0, number);
+        return -1;
+    }
+
+    /// Returns the address of a C string that lives as long as the process; 0 for null.
+    long constant(String text) {
+        if (text == null) {
+            return 0;
+        }
+        return constants.computeIfAbsent(
+                text,
+                _ -> {
+                    int size = text.getBytes(StandardCharsets.UTF_8).length + 1;
+                    long address = heap.allocate(size);
+                    NativeHeap.at(address, size).setString(0, text);
+                    return address;
+                });
+    }
+
+    MemorySegment errno() {
+        return errno;
+    }
+
+    SimulatedJvm jvm() {
+        return jvm;
+    }
+
+    NativeHeap heap() {
+        return heap;
+    }
+
+    NativeFiles files() {
+        return files;
+    }
+}

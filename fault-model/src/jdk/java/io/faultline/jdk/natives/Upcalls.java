@@ -1,0 +1,89 @@
+package io.faultline.jdk.natives;
+
+import io.faultline.jdk.Refusal;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/// Addresses through which real native code calls the simulation. All processes share them.
+///
+/// 64-bit Linux passes the first six integers or pointers in registers, also to variadic functions,
+/// so one signature serves every function.
+final class Upcalls {
+
+    static final int ARGUMENTS = 6;
+
+    private static final Map<String, Long> STUBS = new HashMap<>();
+
+    /// The `errno` of a library that is being unloaded, on a thread of the JVM.
+    private static final long SPARE_ERRNO = Arena.global().allocate(Integer.BYTES).address();
+
+    private Upcalls() {}
+
+    /// Returns the address of a function of [Libc].
+    static long function(String name) {
+        return of(name, (process, arguments) -> process.call(name, arguments));
+    }
+
+    /// Returns the address of a function that ends the run.
+    static long refusal(String name) {
+        return of(
+                name,
+                (_, _) -> {
+                    throw new UnsupportedOperationException(
+                            "it is not simulated; configure the library to do without it, or"
+                                    + " replace the library with one written in Java");
+                });
+    }
+
+    /// Returns the address of a function, which is created when its name is first used.
+    static long of(String name, Libc.Function function) {
+        return ProgramThreads.outside(() -> STUBS.computeIfAbsent(name, _ -> stub(name, function)));
+    }
+
+    private static long stub(String name, Libc.Function function) {
+        var arguments = new MemoryLayout[ARGUMENTS];
+        Arrays.fill(arguments, ValueLayout.JAVA_LONG);
+        var type =
+                MethodType.methodType(long.class, String.class, Libc.Function.class, long[].class);
+        try {
+            var enter = MethodHandles.lookup().findStatic(Upcalls.class, "enter", type);
+            return Linker.nativeLinker()
+                    .upcallStub(
+                            MethodHandles.insertArguments(enter, 0, name, function)
+                                    .asCollector(long[].class, ARGUMENTS),
+                            FunctionDescriptor.of(ValueLayout.JAVA_LONG, arguments),
+                            Arena.global())
+                    .address();
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /// An exception must not reach native code, because the JVM would exit.
+    static long enter(String name, Libc.Function function, long... arguments) {
+        var process = NativeProcess.here();
+        if (process == null) {
+            return name.equals(Libc.ERRNO) ? SPARE_ERRNO : 0;
+        }
+        long result = -1;
+        try {
+            result = function.call(process, arguments);
+        } catch (Throwable e) {
+            Refusal.ofNativeCall(name, e.getMessage() == null ? e.toString() : e.getMessage());
+        }
+        while (process.jvm().isOver()) { // It was killed while this call waited.
+            LockSupport.park();
+        }
+        return result;
+    }
+}

@@ -1,0 +1,2 @@
+/// Native code in programs: a simulated C library, and JNI libraries that are bound to it.
+package io.faultline.jdk.natives;
