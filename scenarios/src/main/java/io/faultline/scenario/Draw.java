@@ -89,6 +89,7 @@ final class Draw {
     private final double strength;
     private final RandomStream random;
     private final double scale;
+    private final Optional<ProgramTargets> programs;
     private int refused;
 
     /// @param strength of the fault: from 0, hardly noticeable, to 1
@@ -97,6 +98,7 @@ final class Draw {
         this.strength = strength;
         this.random = random;
         this.scale = scale(system).toNanos();
+        this.programs = ProgramTargets.of(system);
     }
 
     /// The time by which the system finds failures, against which a fault is long or short.
@@ -114,7 +116,10 @@ final class Draw {
     Optional<Fault> fault(Class<?> kind) {
         for (refused = 0; refused < TRIES; refused++) {
             try {
-                return Optional.of((Fault) record(kind));
+                var fault = (Fault) record(kind);
+                if (programs.map(it -> it.admits(fault)).orElse(true)) {
+                    return Optional.of(fault);
+                }
             } catch (IllegalArgumentException _) {
                 // The record refuses these values together.
             }
@@ -151,10 +156,13 @@ final class Draw {
             return hint.apply(this);
         }
         var absent = component.absent();
-        // A service and its clients send none of the model's kinds of messages.
-        boolean isForAll = FOR_ALL_MESSAGES.contains(owner) || system.clients().isPresent();
+        // Programs send none of the model's kinds of messages.
+        boolean isForAll = FOR_ALL_MESSAGES.contains(owner) || programs.isPresent();
         if (isForAll && component.name().equals("messages")) {
             return absent.orElseThrow();
+        }
+        if (programs.isPresent() && owner == MajoritiesRing.class) {
+            return Selector.of(nodes());
         }
         boolean given = absent.isEmpty() || random.nextBoolean(0.5);
         return given ? value(component.type(), component.name()) : absent.get();
@@ -265,7 +273,7 @@ final class Draw {
 
     /// Whom it strikes: mostly certain nodes, else as many as a mode says of all or of some.
     private Selector selector() {
-        if (isNarrowed() || random.nextBoolean(0.75)) {
+        if (programs.isPresent() || isNarrowed() || random.nextBoolean(0.75)) {
             return Selector.of(victims(nodes()));
         }
         var mode = any(List.of(Mode.values()));
@@ -307,6 +315,9 @@ final class Draw {
     }
 
     private List<NodeId> nodes() {
+        if (programs.isPresent()) {
+            return programs.get().nodes();
+        }
         if (isNarrowed()) {
             return system.swarm().orElseThrow().nodes();
         }
@@ -369,7 +380,7 @@ final class Draw {
     }
 
     /// A number between two others, each order of magnitude equally likely.
-    private double log(double low, double high) {
+    double log(double low, double high) {
         return low * StrictMath.pow(high / low, random.nextUniform());
     }
 }

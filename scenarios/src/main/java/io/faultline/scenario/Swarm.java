@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Has the seed draw what goes wrong: which kinds of faults, how many, how strong, when and whom
@@ -59,7 +60,8 @@ public record Swarm(
                         "the kinds of faults to generate; default: all but kill, disk-full,"
                             + " cover-up, lying-votes and the outages of racks, zones and regions;"
                             + " with clients, crashes, kills, stops, pauses, slowness, clock skew"
-                            + " and network faults")
+                            + " and network faults. Kinds that cannot affect a scenario's programs"
+                            + " are skipped")
                 List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
         @Setting(
@@ -108,6 +110,9 @@ public record Swarm(
 
     /// The shortest fault, as a share of chaos.
     private static final double SHORTEST = 0.02;
+
+    /// The fraction of the outages of programs that are shorter still, down to a millisecond.
+    private static final double BRIEF = 0.15;
 
     public Swarm {
         if (replace && shake) {
@@ -205,20 +210,28 @@ public record Swarm(
         var plan = streams.stream("swarm");
         double strongest = strength.value() * plan.nextUniform();
         int count = 1 + plan.nextInt(faults);
-        var on = on(plan, scenario);
+        var permitted = permitted(scenario);
+        var on = on(plan, permitted);
+        var chaos = scenario.phases().chaos();
+        boolean hasPrograms = ProgramTargets.of(scenario).isPresent();
         var spans = new ArrayList<Span>();
         var drawn = new ArrayList<PlannedFault>();
         BiConsumer<Integer, List<String>> add =
                 (position, choices) -> {
                     var random = streams.stream("swarm/" + position);
                     var draw = new Draw(scenario, strongest, random);
-                    var span = span(scenario.phases().chaos(), spans, draw, random);
+                    // The order of the draws is fixed by the released plans of models.
+                    var early = hasPrograms ? null : span(chaos, spans, draw, random);
                     Stream.generate(() -> choices.get(random.nextInt(choices.size())))
                             .limit(KINDS)
                             .flatMap(
                                     kind -> draw.fault(Names.kinds(Fault.class).get(kind)).stream())
                             .findFirst()
                             .ifPresent(fault -> {
+                                var span =
+                                        hasPrograms
+                                                ? programSpan(fault, chaos, spans, draw, random)
+                                                : early;
                                 spans.add(span);
                                 drawn.add(planned(span, fault, random));
                             });
@@ -227,8 +240,8 @@ public record Swarm(
             add.accept(i, on);
         }
         // A run in which no fault takes effect is inconclusive, and so is its whole search.
-        var effective = permitted(scenario).stream().filter(ALWAYS_EFFECTIVE::contains).toList();
-        if (scenario.clients().isPresent()
+        var effective = permitted.stream().filter(ALWAYS_EFFECTIVE::contains).toList();
+        if (hasPrograms
                 && count < faults
                 && !effective.isEmpty()
                 && drawn.stream().noneMatch(it -> effective.contains(Kind.name(it.fault())))) {
@@ -245,13 +258,21 @@ public record Swarm(
                 permitted().stream()
                         .filter(kind -> !RARE.contains(kind) || kinds.contains(kind))
                         .toList();
-        var others = all.stream().filter(kind -> !kind.equals(RACK_SPLIT)).toList();
         boolean asZones = scenario.topology().racks() == 1 && !kinds.contains(RACK_SPLIT);
-        return asZones && !others.isEmpty() ? others : all;
+        var usual = narrowed(all, kind -> !asZones || !kind.equals(RACK_SPLIT));
+        var types = Names.kinds(Fault.class);
+        return ProgramTargets.of(scenario)
+                .map(programs -> narrowed(usual, kind -> programs.admitsKind(types.get(kind))))
+                .orElse(usual);
     }
 
-    private List<String> on(RandomStream plan, Scenario scenario) {
-        var permitted = permitted(scenario);
+    /// The kinds that meet a condition, or all of them if none does.
+    private static List<String> narrowed(List<String> kinds, Predicate<String> condition) {
+        var left = kinds.stream().filter(condition).toList();
+        return left.isEmpty() ? kinds : left;
+    }
+
+    private static List<String> on(RandomStream plan, List<String> permitted) {
         var on = permitted.stream().filter(_ -> plan.nextBoolean(0.5)).toList();
         return on.isEmpty() ? List.of(permitted.get(plan.nextInt(permitted.size()))) : on;
     }
@@ -286,14 +307,40 @@ public record Swarm(
         long all = chaos.toNanos();
         long unit = unit(chaos);
         long from = (long) (random.nextUniform() * all);
-        if (!earlier.isEmpty() && random.nextBoolean(0.5)) {
-            var other = earlier.get(random.nextInt(earlier.size()));
-            from = (random.nextBoolean(0.5) ? other.from() : other.to()).toNanos();
-            from += random.nextBoolean(0.5) ? draw.length().toNanos() : draw.aboutFound();
-        }
+        from = soonAfter(earlier, draw, random).orElse(from);
         from = Math.min(from, all - unit) / unit * unit;
         double share = StrictMath.pow(SHORTEST, random.nextUniform());
         long to = Math.min(from + Math.max(unit, (long) (share * all) / unit * unit), all);
         return new Span(Duration.ofNanos(from), Duration.ofNanos(to));
+    }
+
+    /// Like [#span], but a fault begins early enough to have an effect, and an outage may last from
+    /// a millisecond to all of chaos.
+    private static Span programSpan(
+            Fault fault, Duration chaos, List<Span> earlier, Draw draw, RandomStream random) {
+        long all = chaos.toNanos();
+        long unit = unit(chaos);
+        double shortest = Math.max(unit, SHORTEST * all);
+        boolean isBrief = ALWAYS_EFFECTIVE.contains(Kind.name(fault)) && random.nextBoolean(BRIEF);
+        double nanos = isBrief ? draw.log(unit, shortest) : draw.log(shortest, Math.max(unit, all));
+        long length = Math.min((long) nanos / unit * unit, all);
+        long anywhere = (long) (random.nextUniform() * (all - length));
+        long from =
+                soonAfter(earlier, draw, random)
+                        .filter(it -> it <= all - shortest)
+                        .orElse(anywhere);
+        from = from / unit * unit;
+        return new Span(Duration.ofNanos(from), Duration.ofNanos(Math.min(from + length, all)));
+    }
+
+    /// For half of the faults, a time soon after the start or end of an earlier one.
+    private static Optional<Long> soonAfter(List<Span> earlier, Draw draw, RandomStream random) {
+        if (earlier.isEmpty() || !random.nextBoolean(0.5)) {
+            return Optional.empty();
+        }
+        var other = earlier.get(random.nextInt(earlier.size()));
+        long edge = (random.nextBoolean(0.5) ? other.from() : other.to()).toNanos();
+        return Optional.of(
+                edge + (random.nextBoolean(0.5) ? draw.length().toNanos() : draw.aboutFound()));
     }
 }

@@ -1,0 +1,160 @@
+package io.faultline.scenario;
+
+import io.faultline.kernel.Accessor;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Bridge;
+import io.faultline.model.fault.CloggedLink;
+import io.faultline.model.fault.CoverUp;
+import io.faultline.model.fault.FailingRecovery;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.Isolation;
+import io.faultline.model.fault.LyingVotes;
+import io.faultline.model.fault.MajoritiesRing;
+import io.faultline.model.fault.MessageCorruption;
+import io.faultline.model.fault.MessageDelay;
+import io.faultline.model.fault.MessageDuplication;
+import io.faultline.model.fault.MessageHold;
+import io.faultline.model.fault.MessageLoss;
+import io.faultline.model.fault.MessageReordering;
+import io.faultline.model.fault.NetworkSplit;
+import io.faultline.model.fault.PartialSplit;
+import io.faultline.model.fault.RackSplit;
+import io.faultline.model.fault.RegionSplit;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.fault.Swizzle;
+import io.faultline.model.fault.ThreadStarvation;
+import io.faultline.model.fault.ZoneSplit;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Restricts a [Swarm] to the faults that can affect a scenario's programs.
+final class ProgramTargets {
+
+    private static final Set<Class<?>> ONLY_FOR_MODELS =
+            Set.of(CoverUp.class, FailingRecovery.class, LyingVotes.class);
+
+    /// These need a second host, which need not be a target.
+    private static final Set<Class<?>> ON_LINKS =
+            Set.of(
+                    CloggedLink.class,
+                    Isolation.class,
+                    MessageCorruption.class,
+                    MessageDelay.class,
+                    MessageDuplication.class,
+                    MessageHold.class,
+                    MessageLoss.class,
+                    MessageReordering.class,
+                    NetworkSplit.class,
+                    Swizzle.class);
+
+    /// In a smaller ring, every node reaches every other.
+    private static final int SMALLEST_RING = 4;
+
+    private final Scenario scenario;
+    private final Programs programs;
+
+    /// The hosts that may run something while faults are injected.
+    private final List<NodeId> hosts;
+
+    private final List<NodeId> targets;
+
+    private ProgramTargets(Scenario scenario, Programs programs, Swarm swarm) {
+        this.scenario = scenario;
+        this.programs = programs;
+        this.hosts = scenario.topology().nodeIds().stream().filter(this::startsInTime).toList();
+        this.targets = swarm.nodes().isEmpty() ? hosts : swarm.nodes();
+    }
+
+    /// The restrictions for a scenario with a swarm; empty if it models shards or has no programs.
+    static Optional<ProgramTargets> of(Scenario scenario) {
+        return scenario.programs()
+                .filter(_ -> scenario.topology().partitions() == 0)
+                .flatMap(it ->
+                        scenario.swarm().map(swarm -> new ProgramTargets(scenario, it, swarm)));
+    }
+
+    private boolean startsInTime(NodeId host) {
+        return programs.programOn(host.name())
+                .flatMap(programs::starts)
+                .filter(start -> start.compareTo(scenario.phases().chaos()) >= 0)
+                .isEmpty();
+    }
+
+    /// The hosts that generated faults may name.
+    List<NodeId> nodes() {
+        return targets;
+    }
+
+    /// Whether any fault of this kind can affect the programs.
+    boolean admitsKind(Class<?> kind) {
+        var topology = scenario.topology();
+        if (targets.isEmpty() || ONLY_FOR_MODELS.contains(kind)) {
+            return false;
+        } else if (kind == RegionSplit.class) {
+            return topology.regionNames().size() > 1;
+        } else if (kind == ZoneSplit.class) {
+            return topology.zoneNames().size() > 1;
+        } else if (kind == RackSplit.class) {
+            return topology.rackNames().size() > 1;
+        } else if (kind == MajoritiesRing.class) {
+            return targets.size() >= SMALLEST_RING;
+        } else if (kind == Bridge.class) {
+            return targets.size() > 1 && hosts.size() > 2;
+        } else if (kind == PartialSplit.class) {
+            return targets.size() > 1;
+        } else if (kind == ThreadStarvation.class) {
+            return programs.stepTime().isPositive();
+        }
+        return hosts.size() > 1 || !ON_LINKS.contains(kind);
+    }
+
+    /// Whether a fault names only targets, and separates no host from itself.
+    boolean admits(Fault fault) {
+        return switch (fault) {
+            case Isolation it -> leavesAHost(it.nodes().nodes());
+            case NetworkSplit it -> leavesAHost(it.groups().getFirst());
+            case PartialSplit it -> areApart(it.one(), it.other());
+            case Bridge it ->
+                    areApart(it.bridge(), it.half())
+                            && leavesAHost(
+                                    Stream.of(it.bridge(), it.half())
+                                            .flatMap(side -> side.nodes().stream())
+                                            .toList());
+            default -> admitsLinks(selector(fault, "from"), selector(fault, "to"));
+        };
+    }
+
+    /// An empty selector means any host. With two of them, every host must be a target.
+    private boolean admitsLinks(Optional<Selector> from, Optional<Selector> to) {
+        if (from.isEmpty() || to.isEmpty()) {
+            return true;
+        }
+        return from.get().isEmpty() && to.get().isEmpty()
+                ? !leavesAHost(targets)
+                : !from.equals(to) || from.get().nodes().size() > 1;
+    }
+
+    private static Optional<Selector> selector(Fault fault, String name) {
+        return Accessor.of(fault.getClass()).stream()
+                .filter(setting -> setting.name().equals(name))
+                .map(setting -> setting.value(fault))
+                .filter(Selector.class::isInstance)
+                .map(Selector.class::cast)
+                .findFirst();
+    }
+
+    private boolean leavesAHost(Collection<NodeId> named) {
+        return !named.containsAll(hosts);
+    }
+
+    private static boolean areApart(Selector one, Selector other) {
+        return !one.nodes().isEmpty()
+                && !other.nodes().isEmpty()
+                && Collections.disjoint(one.nodes(), other.nodes());
+    }
+}

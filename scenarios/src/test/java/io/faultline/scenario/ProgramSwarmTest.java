@@ -1,0 +1,135 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.Kind;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.MessageDelay;
+import io.faultline.model.fault.PartialSplit;
+import io.faultline.scenario.format.Span;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/// The faults that a swarm generates for programs.
+class ProgramSwarmTest {
+
+    private static final Duration CHAOS = Duration.ofMinutes(2);
+
+    private static final String SYSTEM =
+            """
+            apiVersion: faultline/v2
+            name: hosts
+            programs:
+              host: { main: io.faultline.scenario.DefectiveShop, replicas: 4 }
+              reader: { main: io.faultline.scenario.DefectiveShop, starts: 125s }
+            phases: { chaos: 2m, quiet: 30s }
+            swarm: { faults: 8 }
+            """;
+
+    private static Scenario parse(String text, Map<String, String> settings) {
+        return new ScenarioParser(Judge.VOCABULARY).parse(new Source("hosts", text), settings);
+    }
+
+    private static List<PlannedFault> planned(String text, Map<String, String> settings) {
+        var scenario = parse(text, settings);
+        return LongStream.range(0, 300)
+                .mapToObj(seed -> scenario.withSeed(seed).drawn().faults())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Fault> faults(String text, Map<String, String> settings) {
+        return planned(text, settings).stream().map(PlannedFault::fault).toList();
+    }
+
+    private static List<String> kinds(String text, Map<String, String> settings) {
+        return faults(text, settings).stream().map(Kind::name).distinct().toList();
+    }
+
+    private static Span span(PlannedFault fault) {
+        return fault.schedule() instanceof During(var span) ? span : fault.within().orElseThrow();
+    }
+
+    private static Duration length(Span span) {
+        return span.to().minus(span.from());
+    }
+
+    @Test
+    void faultsNameOnlyHostsThatRunDuringChaosAndNoKindsOfMessages() {
+        assertThat(faults(SYSTEM, Map.of()).toString())
+                .contains("host1", "host4")
+                .doesNotContain("coordinator", "reader", "mode:", "role:")
+                .doesNotContainPattern("messages=\\[[^]]");
+    }
+
+    @Test
+    void kindsThatCannotAffectTheProgramsAreSkipped() {
+        assertThat(kinds(SYSTEM, Map.of()))
+                .contains("crash", "bridge", "majorities-ring", "partial-split", "message-loss")
+                .doesNotContain(
+                        "failing-recovery", "region-split", "zone-split", "thread-starvation");
+        assertThat(kinds(SYSTEM, Map.of("programs.stepTime", "1ms", "topology.regions", "[a, b]")))
+                .contains("region-split", "thread-starvation");
+    }
+
+    @Test
+    void aSingleHostGetsNoNetworkFaults() {
+        assertThat(kinds(SYSTEM.replace(", replicas: 4", ""), Map.of()))
+                .contains("crash", "pause", "slow-disk")
+                .noneMatch(kind -> kind.startsWith("message-") || kind.endsWith("-split"))
+                .doesNotContain("isolation", "bridge", "swizzle", "clogged-link");
+    }
+
+    @Test
+    void noHostIsSplitFromItself() {
+        assertThat(faults(SYSTEM, Map.of("swarm.kinds", "[partial-split]")))
+                .map(PartialSplit.class::cast)
+                .isNotEmpty()
+                .allSatisfy(split ->
+                        assertThat(split.one().nodes())
+                                .doesNotContainAnyElementsOf(split.other().nodes()));
+    }
+
+    @Test
+    void aMessageFaultSparesTheLinksBetweenHostsThatAreNoTargets() {
+        var settings = Map.of("swarm.kinds", "[message-delay]", "swarm.nodes", "[host1]");
+        assertThat(faults(SYSTEM, settings))
+                .map(MessageDelay.class::cast)
+                .map(delay -> delay.from() + " to " + delay.to())
+                .containsOnly("[host1] to []", "[] to [host1]");
+    }
+
+    @Test
+    void outagesLastFromAMillisecondToNearlyAllOfChaos() {
+        assertThat(planned(SYSTEM, Map.of("swarm.kinds", "[crash]")))
+                .map(ProgramSwarmTest::span)
+                .allMatch(span -> span.to().compareTo(CHAOS) <= 0)
+                .map(span -> length(span).toMillis())
+                .allMatch(millis -> millis >= 1)
+                .anyMatch(millis -> millis < 5)
+                .anyMatch(millis -> millis > 100 && millis < 1000)
+                .anyMatch(millis -> millis > 110_000);
+    }
+
+    @Test
+    void faultsDoNotPileUpAtTheEndOfChaos() {
+        var spans = planned(SYSTEM, Map.of()).stream().map(ProgramSwarmTest::span).toList();
+        assertThat(spans)
+                .filteredOn(span -> span.from().compareTo(CHAOS.minusSeconds(1)) > 0)
+                .hasSizeLessThan(spans.size() / 100);
+    }
+
+    @Test
+    void aPlanIsAnOrdinaryScenario() {
+        var scenario = parse(SYSTEM, Map.of("swarm.faults", "100"));
+        for (int seed = 1; seed <= 5; seed++) {
+            var drawn = scenario.withSeed(seed).drawn();
+            assertThat(parse(ScenarioWriter.write(drawn), Map.of())).isEqualTo(drawn);
+        }
+    }
+}
