@@ -91,6 +91,11 @@ final class RunSource {
                 .filter(directory -> Files.exists(directory.resolve("result.json")));
     }
 
+    /// The arguments that name another file, with the same class path.
+    String arguments(Path file) {
+        return source.arguments(file);
+    }
+
     Meant read() {
         return recorded()
                 .map(this::recorded)

@@ -1,9 +1,13 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.model.Probability;
+import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.FileText;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.Baseline;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Engine;
 import io.faultline.scenario.campaign.LocalEngine;
@@ -24,6 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -156,16 +161,44 @@ final class SearchCommand implements Callable<Integer> {
         try (var engine = engines.engine(jobs, here);
                 var log = shards.open(campaigns, folder, plan.text(Version.text()))) {
             remarkOnOthers(plan, folder, log);
-            return search(plan, engine, here, folder, log);
+            var baseline = baseline(plan, here, folder.path());
+            if (baseline.filter(it -> !it.isViolation()).isPresent()) {
+                return stop(baseline.get(), folder.path());
+            }
+            return search(new Search(plan, baseline), engine, here, folder, log);
         }
+    }
+
+    /// Runs programs without faults, and writes that scenario if it fails.
+    private static Optional<Baseline> baseline(Search.Plan plan, LocalEngine here, Path results)
+            throws IOException {
+        var file = results.resolve(Baseline.FILE);
+        var baseline = Baseline.failure(plan.scenario(), here, plan.timeout());
+        if (baseline.isPresent()) {
+            var text = ScenarioWriter.write(baseline.get().scenario());
+            WholeFile.write(file, FileText.into(results, text));
+        } else {
+            Files.deleteIfExists(file);
+        }
+        return baseline;
+    }
+
+    private int stop(Baseline baseline, Path results) throws IOException {
+        var err = spec.commandLine().getErr();
+        err.println(
+                "faultline: the search stopped, because the scenario fails even without faults");
+        err.println("    " + Quantity.inMilliseconds(baseline.finding()));
+        var command = "./faultline run " + source.arguments(results.resolve(Baseline.FILE));
+        err.println("reproduce: " + Launcher.in(Path.of(""), command));
+        return Exit.NOTHING;
     }
 
     /// @param engine makes the runs
     /// @param here shrinks failures
     private int search(
-            Search.Plan plan, Engine engine, LocalEngine here, CampaignFolder folder, RunLog log)
+            Search search, Engine engine, LocalEngine here, CampaignFolder folder, RunLog log)
             throws IOException {
-        var search = new Search(plan);
+        var plan = search.plan();
         long earlier = log.size(plan.seeds());
         long start = System.nanoTime();
         var version = folder.madeBy().toString();
@@ -193,23 +226,31 @@ final class SearchCommand implements Callable<Integer> {
                 json ? report.json() : Launcher.reproducing(Path.of(""), report.text()),
                 () -> {
                     hint(report, folder.path());
-                    return allowVacuous
-                            ? report.summary().exitCodeAllowingVacuous()
-                            : report.summary().exitCode();
+                    return allowVacuous ? report.exitCodeAllowingVacuous() : report.exitCode();
                 });
     }
 
     /// Says what can be done next about the gravest failure.
     private void hint(SearchReport report, Path results) throws IOException {
-        var seeds = report.firstFailures().values();
-        if (!seeds.isEmpty()) {
-            var failure = source.arguments(results) + " --seed " + seeds.iterator().next();
-            if (report.summary().exitCode() != Exit.INTERNAL) {
-                progress.next("explain", failure);
+        var first = report.firstFailures().firstEntry();
+        if (first == null) {
+            if (report.baseline().isPresent()) {
+                progress.next("explain", source.arguments(results.resolve(Baseline.FILE)));
             }
-            if (!shrink) {
-                progress.next("shrink", failure);
-            }
+            return;
+        }
+        var failure = source.arguments(results) + " --seed " + first.getValue();
+        // Among redundant faults, an explanation cannot single out the ones that did the damage.
+        var simplest =
+                report.shrunk().containsKey(first.getKey())
+                                && report.plan().scenario().programs().isPresent()
+                        ? source.arguments(results.resolve(SearchReport.file(first.getValue())))
+                        : failure;
+        if (report.exitCode() != Exit.INTERNAL) {
+            progress.next("explain", simplest);
+        }
+        if (!shrink) {
+            progress.next("shrink", failure);
         }
     }
 

@@ -4,6 +4,7 @@ import io.faultline.model.Probability;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.Baseline;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
@@ -13,9 +14,13 @@ import io.faultline.scenario.campaign.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
@@ -31,6 +36,8 @@ public final class Search implements Planner {
     private Summary summary = Summary.EMPTY;
     private final List<Summary> unmerged = new ArrayList<>();
     private final List<News> news = new ArrayList<>();
+    private final Map<String, List<Long>> seeds = new HashMap<>();
+    private final Optional<Baseline> baseline;
     private long withoutNews;
 
     /// What is searched.
@@ -85,7 +92,13 @@ public final class Search implements Planner {
     }
 
     public Search(Plan plan) {
+        this(plan, Optional.empty());
+    }
+
+    /// @param baseline the violation that a run without faults has shown, if any
+    public Search(Plan plan, Optional<Baseline> baseline) {
         this.plan = plan;
+        this.baseline = baseline;
         this.text = ScenarioWriter.write(plan.scenario());
     }
 
@@ -115,6 +128,17 @@ public final class Search implements Planner {
     /// What was new when, in the order in which runs are counted.
     public synchronized List<News> news() {
         return List.copyOf(news);
+    }
+
+    /// The seeds of the runs that are not clean, by signature.
+    synchronized SortedMap<String, Seeds> seeds() {
+        var all = new TreeMap<String, Seeds>();
+        seeds.forEach((signature, list) -> all.put(signature, Seeds.of(list)));
+        return all;
+    }
+
+    Optional<Baseline> baseline() {
+        return baseline;
     }
 
     /// How many of the runs that are counted failed.
@@ -159,6 +183,10 @@ public final class Search implements Planner {
         } else {
             withoutNews = 0;
             news.add(brought);
+        }
+        if (!record.signature().isClean()) {
+            seeds.computeIfAbsent(record.signature().text(), _ -> new ArrayList<>())
+                    .add(record.seed());
         }
         var one = Summary.of(record);
         summary = summary.merge(one.withoutMeasurements());

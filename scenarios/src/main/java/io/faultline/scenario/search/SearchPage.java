@@ -4,6 +4,7 @@ import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.campaign.Baseline;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Coverage;
 import io.faultline.scenario.campaign.RunRecord;
@@ -59,6 +60,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         if (howFar.isEmpty()) {
             facts(html);
         }
+        report.baseline().ifPresent(it -> baseline(it, html));
         groups(html);
         assertions(html);
         found(html);
@@ -81,11 +83,10 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     private void banner(Html html) {
-        var summary = report.summary();
         var headline = report.headline();
         boolean isOver = report.ending() != Campaign.Ending.INTERRUPTED;
-        boolean isClean = summary.exitCode() == 0 && isOver;
-        boolean hasFailures = summary.failures() > 0;
+        boolean isClean = report.exitCode() == 0 && isOver;
+        boolean hasFailures = report.hasFailures();
         new Banner(
                         hasFailures ? "violated" : isClean ? "held" : "inconclusive",
                         hasFailures ? '✗' : isClean ? '✓' : '?',
@@ -100,6 +101,9 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     private String meaning() {
         var summary = report.summary();
         long runs = summary.runs();
+        if (summary.failures() == 0 && report.baseline().isPresent()) {
+            return "No seed failed, but a run without faults did.";
+        }
         if (runs == 0) {
             return "No run was counted: this search proves nothing.";
         }
@@ -218,6 +222,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         + " them.</p></div>\n");
     }
 
+    private static void baseline(Baseline baseline, Html html) {
+        html.raw("<div class=\"card\"><h3>Violated without faults</h3>\n<p>");
+        html.text(Quantity.inMilliseconds(baseline.finding()));
+        html.raw("</p>\n<p>To reproduce it, run ");
+        html.element("code", Baseline.FILE);
+        html.raw(" in this directory.</p></div>\n");
+    }
+
     private void group(Map.Entry<String, Summary.Group> entry, Html html) {
         var group = entry.getValue();
         boolean isOpen = group.exitCode() == 2;
@@ -235,6 +247,11 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         ? "."
                         : ": " + Quantity.inMilliseconds(findings.getFirst().getValue()));
         html.raw("</p>\n");
+        if (group.count() > 1) {
+            html.raw("<p>Seeds: ");
+            html.text(report.seedList(entry.getKey()).replace(",", ", "));
+            html.raw("</p>\n");
+        }
         if (findings.size() > 1) {
             html.raw("<details><summary>");
             html.text(Quantity.count(findings.size() - 1, "more finding") + " in that run");

@@ -9,11 +9,13 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.Swarm;
+import io.faultline.scenario.campaign.Baseline;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.campaign.LatencyLog;
 import io.faultline.scenario.campaign.MadeBy;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.ShrinkReport;
 
@@ -39,13 +41,17 @@ import java.util.TreeSet;
 /// @param ending why the search ended
 /// @param version the version of the product
 /// @param shrunk what the first run of each signature was shrunk to, if that was asked for
+/// @param failingSeeds the seeds of each signature
+/// @param baseline the violation that a run without faults has shown, if any
 public record SearchReport(
         Search.Plan plan,
         Summary summary,
         List<News> news,
         Campaign.Ending ending,
         String version,
-        SortedMap<String, ShrinkReport> shrunk) {
+        SortedMap<String, ShrinkReport> shrunk,
+        SortedMap<String, Seeds> failingSeeds,
+        Optional<Baseline> baseline) {
 
     /// Goes up when a reader of the file could break.
     public static final int SCHEMA_VERSION = 1;
@@ -54,6 +60,7 @@ public record SearchReport(
 
     private static final int BROKEN_OFF = 100;
     private static final int MOST_FAULTS = 8;
+    private static final int MOST_RANGES = 20;
 
     /// That the seeds of a search make no difference.
     private static final String ONE_RUN =
@@ -66,11 +73,47 @@ public record SearchReport(
     public SearchReport {
         news = List.copyOf(news);
         shrunk = Collections.unmodifiableSortedMap(new TreeMap<>(shrunk));
+        failingSeeds = Collections.unmodifiableSortedMap(new TreeMap<>(failingSeeds));
     }
 
     /// Before anything is shrunk.
     public SearchReport(Search search, Campaign.Ending ending, String version) {
-        this(search.plan(), search.summary(), search.news(), ending, version, new TreeMap<>());
+        this(
+                search.plan(),
+                search.summary(),
+                search.news(),
+                ending,
+                version,
+                new TreeMap<>(),
+                search.seeds(),
+                search.baseline());
+    }
+
+    /// The exit code of the search. A violation without faults counts even if no seed shows it.
+    public int exitCode() {
+        return withBaseline(summary.exitCode());
+    }
+
+    /// The exit code of the search if a run may prove nothing.
+    public int exitCodeAllowingVacuous() {
+        return withBaseline(summary.exitCodeAllowingVacuous());
+    }
+
+    private int withBaseline(int code) {
+        return baseline.isPresent() ? RunRecord.worse(code, 1) : code;
+    }
+
+    boolean hasFailures() {
+        return summary.failures() > 0 || baseline.isPresent();
+    }
+
+    /// The seeds of a signature, as `--seeds` takes them; only the first ones if there are many.
+    String seedList(String signature) {
+        var all = failingSeeds.get(signature);
+        if (all.ranges().size() <= MOST_RANGES) {
+            return all.toString();
+        }
+        return new Seeds(all.ranges().subList(0, MOST_RANGES), 1, 1) + " … (all in summary.json)";
     }
 
     /// The seeds of the first failure of each signature, the gravest first. What cannot be repeated
@@ -139,7 +182,8 @@ public record SearchReport(
                 .toList();
     }
 
-    static String file(long seed) {
+    /// The shrunk scenario of a seed, relative to the directory of the search.
+    public static String file(long seed) {
         return folder(seed) + "/shrunk.yaml";
     }
 
@@ -169,8 +213,8 @@ public record SearchReport(
                 .with("scenario", plan.scenario().name())
                 .with("seeds", plan.seeds().toString())
                 .with("ended", ending)
-                .with("passed", summary.exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
-                .with("exitCode", summary.exitCode())
+                .with("passed", exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
+                .with("exitCode", exitCode())
                 .with("runs", runs)
                 .with("impact", summary.impact().json())
                 .with("groups", groups().stream().map(it -> json(it.getKey(), it.getValue())))
@@ -201,6 +245,7 @@ public record SearchReport(
                 .with("exitCode", group.exitCode())
                 .with("firstSeed", group.seed())
                 .with("firstSeedText", Long.toString(group.seed()))
+                .with("seeds", failingSeeds.get(signature).toString())
                 .with("fingerprint", group.fingerprint())
                 .with("findings", group.findings())
                 .with("replay", replay(group.seed()))
@@ -250,6 +295,11 @@ public record SearchReport(
         if (!neverHitTogether().isEmpty()) {
             lines.add("never overlapped: " + apart());
         }
+        baseline.ifPresent(it -> {
+            lines.add("");
+            lines.add("violated without faults, in " + Baseline.FILE);
+            lines.add(seedLine(it.scenario().seed(), brokenOff(it.finding(), true)));
+        });
         for (var entry : groups()) {
             var group = entry.getValue();
             lines.add("");
@@ -265,6 +315,9 @@ public record SearchReport(
                                                     plan.scenario().programs().isPresent()
                                                             || new Signature(entry.getKey())
                                                                     .isProvisional()))));
+            if (group.count() > 1) {
+                lines.add("    seeds:     " + seedList(entry.getKey()));
+            }
             lines.add("    reproduce: " + replay(group.seed()));
             if (shrunk.containsKey(entry.getKey())) {
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
@@ -332,12 +385,9 @@ public record SearchReport(
     /// What was not finished says so, and is not clean.
     Headline headline() {
         var name = plan.scenario().name();
-        var verdict =
-                summary.exitCode() == 0
-                        ? "CLEAN"
-                        : summary.failures() > 0 ? "FAILURES" : "INCONCLUSIVE";
+        var verdict = exitCode() == 0 ? "CLEAN" : hasFailures() ? "FAILURES" : "INCONCLUSIVE";
         if (ending == Campaign.Ending.INTERRUPTED) {
-            return summary.failures() > 0
+            return hasFailures()
                     ? new Headline(verdict, name + ", interrupted")
                     : new Headline(
                             "INTERRUPTED",

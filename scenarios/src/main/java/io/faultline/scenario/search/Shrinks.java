@@ -44,7 +44,9 @@ public record Shrinks(LocalEngine engine, Duration budget) {
                 report.news(),
                 report.ending(),
                 report.version(),
-                all);
+                all,
+                report.failingSeeds(),
+                report.baseline());
     }
 
     private Optional<Shrink.Shrunk> shrink(

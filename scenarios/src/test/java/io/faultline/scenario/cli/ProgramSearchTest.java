@@ -118,7 +118,8 @@ class ProgramSearchTest {
     void aFailureThatAFreshJvmReproducesIsAViolation() throws IOException {
         write(1000, "1s", "[server]");
         var search = search("--out", "--seeds", "1..2");
-        assertThat(search.out()).contains("2 × violated", "was rerun in a fresh JVM");
+        assertThat(search.out())
+                .contains("2 × violated", "seeds:     1..2", "was rerun in a fresh JVM");
         assertThat(search.code()).isOne();
     }
 

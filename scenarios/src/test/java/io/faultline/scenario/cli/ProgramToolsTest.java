@@ -60,8 +60,14 @@ class ProgramToolsTest {
     @Tag("programs")
     void aSearchFindsTheSeedsThatFailAndWhatItTakes() throws IOException {
         var out = folder.resolve("out");
-        assertThat(Cli.run("search", file, "--seeds", "1..8", "--shrink", "--out", out.toString()))
-                .returns(1, Cli::code);
+        var search =
+                Cli.run("search", file, "--seeds", "1..8", "--shrink", "--out", out.toString());
+        assertThat(search).returns(1, Cli::code);
+        var shrunk = search.err().replaceAll("(?s).*\nexplain: \\S+ explain (\\S+)\n.*", "$1");
+        assertThat(shrunk).endsWith("shrunk.yaml");
+        assertThat(Cli.run("explain", shrunk, "--out", folder.resolve("why").toString()).out())
+                .contains("fault 0: crash of one")
+                .doesNotContain("fault 1");
         try (var files = Files.walk(out.resolve("shrunk"))) {
             assertThat(files.filter(it -> it.toString().endsWith(".yaml")))
                     .singleElement()

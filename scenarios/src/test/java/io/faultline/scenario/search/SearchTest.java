@@ -59,6 +59,11 @@ class SearchTest {
                 summary.groups()
                         .get("violated (safety): never suspicion-withdrawn ←" + " status-changed");
         assertThat(group.count()).isEqualTo(summary.failures());
+        var listed = report.failingSeeds().firstEntry().getValue();
+        assertThat(listed).hasSize((int) group.count()).startsWith(group.seed());
+        assertThat(search(Lossy.plan(listed.toString()), new LocalEngine(2)).summary().failures())
+                .isEqualTo(group.count());
+        assertThat(report.json()).contains("\"seeds\": \"" + listed + "\"");
         assertThat(report.text())
                 .contains("reproduce: ./faultline run lossy.yaml --seed " + group.seed())
                 .contains(

@@ -18,6 +18,7 @@ import io.faultline.scenario.campaign.Coverage;
 import io.faultline.scenario.campaign.Lossy;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.SearchAssertions;
+import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.campaign.Task;
 
@@ -156,8 +157,17 @@ class SummaryTest {
 
     private static String text(Summary summary) {
         var plan = Lossy.plan("1..40");
+        var seeds = new TreeMap<String, Seeds>();
+        summary.groups().forEach((name, group) -> seeds.put(name, Seeds.from(group.seed(), 1)));
         return new SearchReport(
-                        plan, summary, List.of(), Campaign.Ending.ALL, "test", new TreeMap<>())
+                        plan,
+                        summary,
+                        List.of(),
+                        Campaign.Ending.ALL,
+                        "test",
+                        new TreeMap<>(),
+                        seeds,
+                        Optional.empty())
                 .json();
     }
 
