@@ -313,6 +313,16 @@ public final class ProgramThreads {
                     || state == VirtualThread.TIMED_WAIT;
         }
 
+        /// Whether [#handOver] will make a thread runnable.
+        public boolean isAnyFree() {
+            for (var thread : threads) {
+                if (thread.onWaitingList) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
         /// Has those go on that may.
         public void handOver() {
             boolean isAnyFree = false;

@@ -43,6 +43,7 @@ public final class WaitGraph {
         if (thread.scheduler instanceof SimulatedJvm jvm) {
             jvm.waitGraph().live.remove(thread.tid);
             jvm.failures().forget(thread);
+            jvm.forget(thread.runContinuation);
         }
         thread.afterDone(notifyContainer);
     }

@@ -96,6 +96,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final Map<Long, Thread> living = new TreeMap<>();
     private final long born;
     private final long pid;
+    private final PreemptiveScheduler scheduler;
     InputStream in = InputStream.nullInputStream();
     private int pools;
     private int threads;
@@ -146,6 +147,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         this.pid = 1000 + (platform.chance() >>> 1) % 30_000;
         this.hashCodes = new HashCodes.Generator(platform.chance());
         HashCodes.fix(group, 2);
+        this.scheduler = PreemptiveScheduler.choose(this);
     }
 
     /// Called by [GuestJvm#start].
@@ -166,6 +168,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         ALL.forEach(jvm -> LeftThreads.empty(jvm.threads()));
         ALL.clear();
         ProgramThreads.forget();
+        PreemptionPoints.reset();
         ProgramManagement.forget();
     }
 
@@ -383,12 +386,27 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Has the calling thread go on later, unless it cannot be left where it is.
     ///
     /// @param isAskedFor whether it says that it waits for others
+    /// @return whether it has paused
     @SuppressWarnings("PMD.UnusedAssignment") // The JDK calls `execute` in between.
-    void interrupt(long nanos, boolean isAskedFor) {
+    boolean interrupt(long nanos, boolean isAskedFor) {
         isForced = !isAskedFor;
         interruption = nanos;
         Thread.yield();
+        boolean hasPaused = interruption == 0;
         interruption = 0;
+        return hasPaused;
+    }
+
+    /// The scheduler for `preemptEvery`; null without it.
+    PreemptiveScheduler scheduler() {
+        return scheduler;
+    }
+
+    /// A thread has terminated, and will not submit this step again.
+    public void forget(Runnable step) {
+        if (scheduler != null) {
+            scheduler.ended(step);
+        }
     }
 
     /// Whether the running thread gives way without having asked for it.
@@ -417,7 +435,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         long nanos = interruption;
         interruption = 0;
         ProgramThreads.outside(() -> {
-            if (nanos > 0) {
+            if (scheduler != null && nanos > 0) {
+                scheduler.paused(step, nanos);
+            } else if (scheduler != null) {
+                scheduler.ready(step);
+            } else if (nanos > 0) {
                 platform.after(nanos, new Stretch(step, TimeSlice.begun()));
             } else {
                 platform.ready(new Stretch(step, platform.nanoTime()));
@@ -431,6 +453,13 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return new Alarm(
                 ProgramThreads.outside(
                         () -> platform.after(unit.toNanos(delay), new Stretch(task, 0))));
+    }
+
+    /// Wraps a step in an event of this process.
+    ///
+    /// @param since when the thread last blocked
+    Platform.Step stretch(Runnable step, long since) {
+        return new Stretch(step, since);
     }
 
     /// What one of its threads does until it waits next.
@@ -449,7 +478,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         public void run() {
             if (!isOver) {
                 lastRun = host;
-                TimeSlice.begin(since, platform.stepsUntilInterruption());
+                TimeSlice.begin(since);
+                PreemptionPoints.reset();
+                if (scheduler != null) {
+                    scheduler.switched();
+                }
                 step.run();
                 waiting.handOver();
             }

@@ -22,14 +22,8 @@ public final class TimeSlice {
     private static final long LONGEST = 1_000_000;
     private static final int SHARE = 16;
 
-    /// How long the seed interrupts a thread at most.
-    private static final long LONGEST_BY_SEED = 50_000;
-
     /// One thread runs at a time, so one count is enough.
     private static int left = POINTS;
-
-    /// Whether it is the seed that interrupts the thread next.
-    private static boolean isDrawn;
 
     private static long begun;
 
@@ -38,11 +32,9 @@ public final class TimeSlice {
     /// A thread goes on.
     ///
     /// @param since when it waited last
-    /// @param drawn after how many points the seed interrupts it; less than 0 for never
-    static void begin(long since, int drawn) {
+    static void begin(long since) {
         begun = since;
-        isDrawn = drawn >= 0 && drawn < POINTS;
-        left = isDrawn ? drawn : POINTS;
+        left = POINTS;
     }
 
     /// When the running thread waited last.
@@ -50,8 +42,7 @@ public final class TimeSlice {
         return begun;
     }
 
-    /// A loop of a program begins anew; where the seed interrupts threads, the program also comes
-    /// by here before it reads or writes a field or calls the JDK.
+    /// A loop of a program begins anew.
     public static void point() {
         if (--left < 0) {
             end();
@@ -72,15 +63,15 @@ public final class TimeSlice {
         left = rest;
     }
 
+    /// Whether the running thread is loading a class.
+    static boolean isSuspended() {
+        return left > POINTS;
+    }
+
     private static void end() {
         left = POINTS;
         var jvm = ProgramThreads.jvm();
-        if (jvm == null) {
-            return;
-        }
-        if (isDrawn) {
-            jvm.interrupt(1 + (jvm.chance() >>> 1) % LONGEST_BY_SEED, false);
-        } else {
+        if (jvm != null) {
             jvm.work(WORK);
             interrupt(jvm, false);
         }

@@ -93,7 +93,10 @@ public final class CallRedirector {
     /// @param caller its full name, or [Replacements#PROGRAMS]
     public Optional<byte[]> apply(ClassModel type, String caller) {
         boolean isProgram = caller.equals(Replacements.PROGRAMS);
-        if (!isProgram && !isConcerned(type) && !InitialiserHooks.isBusy(type)) {
+        if (!isProgram
+                && !isConcerned(type)
+                && !InitialiserHooks.isBusy(type)
+                && !CollectionHooks.appliesTo(type)) {
             return Optional.empty();
         }
         var change = new Change(caller);
@@ -148,6 +151,12 @@ public final class CallRedirector {
         private CodeTransform of(MethodModel method, boolean isProgram) {
             CodeTransform calls = this::replace;
             if (isProgram) {
+                if (isInterruptible && PreemptionHooks.appliesTo(method)) {
+                    isAny = true;
+                    calls =
+                            CodeTransform.ofStateful(() -> new PreemptionHooks(method))
+                                    .andThen(calls);
+                }
                 var all =
                         calls.andThen(CodeTransform.ofStateful(this::loops))
                                 .andThen(this::replaceOwnField);
@@ -156,6 +165,10 @@ public final class CallRedirector {
                 }
                 isAny = true;
                 return all.andThen(CodeTransform.ofStateful(ClassLoadingHooks::new));
+            }
+            if (CollectionHooks.appliesTo(method)) {
+                isAny = true;
+                calls = calls.andThen(new CollectionHooks(method));
             }
             if (!InitialiserHooks.is(method)) {
                 return calls.andThen(this::replaceOwnField);
@@ -192,21 +205,12 @@ public final class CallRedirector {
                 if (element instanceof LabelTarget target) {
                     passed.add(target.label());
                 } else if (element instanceof BranchInstruction branch
-                                && passed.contains(branch.target())
-                        || isInterruptible && isShared(element)) {
+                        && passed.contains(branch.target())) {
                     to.invokestatic(TIME_SLICE, "point", ConstantDescs.MTD_void);
                     isAny = true;
                 }
                 to.with(element);
             };
-        }
-
-        /// Whether other threads may see what is done, or have done something to it.
-        private static boolean isShared(CodeElement element) {
-            return element instanceof FieldInstruction
-                    || element instanceof InvokeInstruction call
-                            && call.opcode() != Opcode.INVOKESPECIAL
-                            && call.owner().asInternalName().startsWith("java/util/");
         }
 
         private void replaceSuperclass(ClassBuilder to, ClassElement element) {

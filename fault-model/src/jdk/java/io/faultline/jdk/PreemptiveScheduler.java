@@ -1,0 +1,95 @@
+package io.faultline.jdk;
+
+import java.util.SplittableRandom;
+
+/// Schedules the threads of one process that runs with `preemptEvery`.
+///
+/// The methods that take a step run on the simulation's thread; the others run on the program's.
+abstract sealed class PreemptiveScheduler permits RandomScheduler, PriorityScheduler {
+
+    /// One process in this many has spurious wake-ups, in one of this many waits.
+    private static final int SPURIOUS = 4;
+
+    /// A deferred preemption passes fewer than `1 << DEPTH_BITS` points inside a call.
+    private static final int DEPTH_BITS = 5;
+
+    /// A pinned thread skips one more point after this many failed preemptions.
+    private static final int BACKOFF = 8;
+
+    final SimulatedJvm jvm;
+    final SplittableRandom random;
+    private final boolean wakesSpuriously;
+    private int failures;
+    private int skipped;
+
+    PreemptiveScheduler(SimulatedJvm jvm, SplittableRandom random) {
+        this.jvm = jvm;
+        this.random = random;
+        this.wakesSpuriously = random.nextInt(SPURIOUS) == 0;
+    }
+
+    /// Lets the seed choose the scheduler of a new process.
+    ///
+    /// @return null without `preemptEvery`; no random number is consumed then
+    static PreemptiveScheduler choose(SimulatedJvm jvm) {
+        int distance = jvm.platform().stepsUntilInterruption();
+        if (distance < 0) {
+            return null;
+        }
+        var random = new SplittableRandom(jvm.platform().chance());
+        return random.nextBoolean()
+                ? new RandomScheduler(jvm, random)
+                : new PriorityScheduler(jvm, random, distance);
+    }
+
+    /// A thread has become runnable.
+    abstract void ready(Runnable step);
+
+    /// The running thread has stopped without blocking.
+    ///
+    /// @param nanos how long it pauses
+    abstract void paused(Runnable step, long nanos);
+
+    /// A thread has terminated.
+    abstract void ended(Runnable step);
+
+    /// Counts a point, and returns whether the running thread is to be preempted there.
+    abstract boolean preemptsAt(int site);
+
+    /// How long a preempted thread pauses, in nanoseconds.
+    abstract long pause();
+
+    final boolean isDue(int site) {
+        if (skipped > 0) {
+            skipped--;
+            return false;
+        }
+        return preemptsAt(site);
+    }
+
+    /// Preempts the running thread. That fails in a static initialiser and under a native frame.
+    /// Attempts are expensive, so they become rarer while they fail.
+    final void preempt() {
+        if (!jvm.interrupt(pause(), false)) {
+            skipped = ++failures / BACKOFF;
+        }
+    }
+
+    /// Another thread is about to run.
+    final void switched() {
+        failures = 0;
+        skipped = 0;
+    }
+
+    /// How many points inside a collection to pass before preempting; -1 to preempt before the
+    /// call. Small numbers are likelier, since most methods are short.
+    final int depthInCall() {
+        int bits = random.nextInt(2, DEPTH_BITS + 1);
+        return random.nextInt(1 + (1 << bits)) - 1;
+    }
+
+    /// Whether the wait that begins now returns without a reason.
+    final boolean wakesNow() {
+        return wakesSpuriously && random.nextInt(SPURIOUS) == 0;
+    }
+}

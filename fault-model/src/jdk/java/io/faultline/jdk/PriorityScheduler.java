@@ -1,0 +1,171 @@
+package io.faultline.jdk;
+
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+
+/// Probabilistic concurrency testing (PCT; Burckhardt et al., ASPLOS 2010): threads have random
+/// priorities, the runnable thread with the highest one runs, and at a change point the running
+/// thread drops to the lowest. So one thread can stall while others run for long.
+///
+/// The paper assumes a short test of known length. For servers, this scheduler differs:
+///
+/// - Change points are instructions instead of step numbers. The seed selects a fraction of them,
+///   drawn from a logarithmic scale, so the length of the run does not matter. Every thread stalls
+///   at such an instruction, which also exposes races among many threads that run the same code.
+/// - A thread that yields or uses up its [TimeSlice] drops to the lowest priority, and one that has
+///   been runnable for [#FAIRNESS] rises to the highest, so no thread starves.
+final class PriorityScheduler extends PreemptiveScheduler {
+
+    /// How long a runnable thread is passed over at most, in nanoseconds. A thread that has not
+    /// blocked for as long has no more change points, which bounds their cost in a hot loop.
+    private static final long FAIRNESS = 5_000_000;
+
+    /// The duration of a context switch, in nanoseconds.
+    private static final long SWITCH = 1_000;
+
+    /// Change points are up to `1 << RATE_BITS` times rarer than `preemptEvery` specifies.
+    private static final int RATE_BITS = 7;
+
+    /// Initial priorities are between 0 and this.
+    private static final long PRIORITIES = 1L << 62;
+
+    /// The scheduler's record of a thread.
+    private static final class Task {
+        final Runnable step;
+        long priority;
+
+        /// Its place in the order in which threads became runnable.
+        long arrival;
+
+        long runnableSince;
+        long lastBlocked;
+
+        Task(Runnable step, long priority) {
+            this.step = step;
+            this.priority = priority;
+        }
+    }
+
+    private final Map<Runnable, Task> tasks = new IdentityHashMap<>();
+
+    /// The runnable threads. One event that calls [#runNext] is pending for each.
+    private final NavigableSet<Task> byArrival =
+            new TreeSet<>(Comparator.comparingLong(task -> task.arrival));
+
+    private final NavigableSet<Task> byPriority =
+            new TreeSet<>(
+                    Comparator.<Task>comparingLong(task -> task.priority)
+                            .thenComparingLong(task -> task.arrival));
+
+    /// The probability that an instruction is a change point.
+    private final double rate;
+
+    private final long salt;
+
+    /// Whether a thread that wakes one of higher priority gives way to it, as in the paper.
+    /// Otherwise it continues, so that it can start a whole group of threads first.
+    private final boolean preemptsOnWakeUp;
+
+    private long arrivals;
+    private long lowest;
+    private long highest = PRIORITIES;
+
+    // The state of the running thread.
+    private long priority;
+    private boolean hasChangePoints;
+    private boolean isOutranked;
+    private boolean keepsPriority;
+
+    /// @param distance a sample of the number of points between two random preemptions
+    PriorityScheduler(SimulatedJvm jvm, SplittableRandom random, int distance) {
+        super(jvm, random);
+        this.rate = 1 / ((distance + 1.0) * (2 << random.nextInt(RATE_BITS)));
+        this.salt = random.nextLong();
+        this.preemptsOnWakeUp = random.nextBoolean();
+    }
+
+    @Override
+    void ready(Runnable step) {
+        var task = tasks.computeIfAbsent(step, _ -> new Task(step, random.nextLong(PRIORITIES)));
+        task.lastBlocked = jvm.platform().nanoTime();
+        isOutranked |= preemptsOnWakeUp && task.priority > priority;
+        enqueue(task);
+        jvm.platform().ready(jvm.stretch(this::runNext, 0));
+    }
+
+    @Override
+    void paused(Runnable step, long nanos) {
+        var task = tasks.get(step);
+        if (!keepsPriority) {
+            task.priority = --lowest;
+        }
+        Runnable resume =
+                () -> {
+                    enqueue(task);
+                    runNext();
+                };
+        if (nanos <= SWITCH) {
+            enqueue(task); // At once, or threads of lower priority could overtake it.
+            resume = this::runNext;
+        }
+        jvm.platform().after(nanos, jvm.stretch(resume, 0));
+    }
+
+    @Override
+    void ended(Runnable step) {
+        tasks.remove(step);
+    }
+
+    private void enqueue(Task task) {
+        task.arrival = arrivals++;
+        task.runnableSince = jvm.platform().nanoTime();
+        byArrival.add(task);
+        byPriority.add(task);
+    }
+
+    private void runNext() {
+        long now = jvm.platform().nanoTime();
+        boolean isStarving = now - byArrival.first().runnableSince > FAIRNESS;
+        var task = isStarving ? byArrival.first() : byPriority.last();
+        byArrival.remove(task);
+        byPriority.remove(task);
+        if (isStarving) {
+            task.priority = ++highest;
+        }
+        priority = task.priority;
+        hasChangePoints = now - task.lastBlocked < FAIRNESS;
+        isOutranked = false;
+        keepsPriority = false;
+        TimeSlice.begin(task.lastBlocked);
+        task.step.run();
+    }
+
+    @Override
+    boolean preemptsAt(int site) {
+        boolean changes = hasChangePoints && uniform(salt + site) < rate && isAnotherRunnable();
+        keepsPriority = isOutranked && !changes;
+        isOutranked = false;
+        return changes || keepsPriority;
+    }
+
+    /// Maps a number to a value in [0, 1), with the mixing function of SplitMix64.
+    private static double uniform(long number) {
+        long bits = (number ^ number >>> 30) * 0xBF58_476D_1CE4_E5B9L;
+        bits = (bits ^ bits >>> 27) * 0x94D0_49BB_1331_11EBL;
+        return ((bits ^ bits >>> 31) >>> 11) * 0x1.0p-53;
+    }
+
+    /// A thread whose monitor was released becomes runnable only after the current step.
+    private boolean isAnotherRunnable() {
+        return !byArrival.isEmpty() || jvm.waiting().isAnyFree();
+    }
+
+    @Override
+    long pause() {
+        return SWITCH;
+    }
+}

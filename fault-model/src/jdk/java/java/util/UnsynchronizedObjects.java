@@ -1,0 +1,38 @@
+package java.util;
+
+import java.text.DecimalFormat;
+import java.text.SimpleDateFormat;
+
+/// Recognises the JDK objects that are not thread-safe and have preemption points in their methods.
+/// `CollectionHooks` inserts those points.
+public final class UnsynchronizedObjects {
+
+    private UnsynchronizedObjects() {}
+
+    /// Returns the object that holds the state of a call's receiver, or null if it has no points.
+    public static Object stateOf(Object receiver) {
+        if (receiver instanceof HashSet<?> set) {
+            return set.map;
+        }
+        if (receiver instanceof TreeSet<?> set) {
+            return stateOf(set.m);
+        }
+        return isCollection(receiver) || isText(receiver) ? receiver : null;
+    }
+
+    private static boolean isCollection(Object object) {
+        return object instanceof ArrayList
+                || object instanceof LinkedList
+                || object instanceof ArrayDeque
+                || object instanceof PriorityQueue
+                || object instanceof HashMap
+                || object instanceof TreeMap
+                || object instanceof BitSet;
+    }
+
+    private static boolean isText(Object object) {
+        return object instanceof StringBuilder
+                || object instanceof SimpleDateFormat
+                || object instanceof DecimalFormat;
+    }
+}

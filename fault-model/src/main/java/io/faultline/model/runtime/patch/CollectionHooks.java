@@ -1,0 +1,70 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.Set;
+
+/// Inserts preemption points into the JDK classes that are not thread-safe. The classes are those
+/// that `java.util.UnsynchronizedObjects` recognises.
+///
+/// Every run executes these points, so collections have them only before writes. That suffices for
+/// a lost update, and for another thread to see a half-finished change.
+final class CollectionHooks implements CodeTransform {
+
+    private static final MethodTypeDesc INSIDE =
+            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
+
+    private static final Set<String> COLLECTIONS =
+            Set.of(
+                    "java/lang/AbstractStringBuilder",
+                    "java/util/ArrayDeque",
+                    "java/util/ArrayList",
+                    "java/util/BitSet",
+                    "java/util/HashMap",
+                    "java/util/LinkedHashMap",
+                    "java/util/LinkedList",
+                    "java/util/PriorityQueue",
+                    "java/util/TreeMap");
+
+    /// These keep intermediate results in a helper object, so reads are points too.
+    private static final Set<String> FORMATS =
+            Set.of("java/text/DecimalFormat", "java/text/SimpleDateFormat");
+
+    private final boolean includesReads;
+
+    CollectionHooks(MethodModel method) {
+        includesReads =
+                FORMATS.contains(method.parent().orElseThrow().thisClass().asInternalName());
+    }
+
+    static boolean appliesTo(ClassModel type) {
+        var name = type.thisClass().asInternalName();
+        return COLLECTIONS.contains(name) || FORMATS.contains(name);
+    }
+
+    static boolean appliesTo(MethodModel method) {
+        return appliesTo(method.parent().orElseThrow())
+                && !method.flags().has(AccessFlag.STATIC)
+                && !method.methodName().equalsString(ConstantDescs.INIT_NAME);
+    }
+
+    @Override
+    public void accept(CodeBuilder to, CodeElement element) {
+        if (element instanceof ArrayStoreInstruction
+                || element instanceof FieldInstruction access
+                        && (access.opcode() == Opcode.PUTFIELD
+                                || includesReads && access.opcode() == Opcode.GETFIELD)) {
+            to.aload(0).invokestatic(PreemptionHooks.POINTS, "inside", INSIDE);
+        }
+        to.with(element);
+    }
+}

@@ -1,0 +1,167 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Inserts preemption points into a method of a program, and lets its waits wake up spuriously. See
+/// `PreemptionPoints` and `SpuriousWakeUps` in `io.faultline.jdk`.
+///
+/// A `synchronized` method holds its monitor before its first instruction, and a caller cannot tell
+/// whether a method is one. So every call is a point, unless its target only computes a value.
+final class PreemptionHooks implements CodeTransform {
+
+    static final ClassDesc POINTS = ClassDesc.of("io.faultline.jdk.PreemptionPoints");
+
+    private static final ClassDesc WAKE_UPS = ClassDesc.of("io.faultline.jdk.SpuriousWakeUps");
+    private static final MethodTypeDesc BEFORE =
+            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
+    private static final MethodTypeDesc BEFORE_CALL =
+            BEFORE.insertParameterTypes(0, ConstantDescs.CD_Object);
+
+    private static final Set<String> VALUE_CLASSES =
+            Stream.of(
+                            String.class,
+                            Math.class,
+                            StrictMath.class,
+                            Boolean.class,
+                            Byte.class,
+                            Character.class,
+                            Short.class,
+                            Integer.class,
+                            Long.class,
+                            Float.class,
+                            Double.class)
+                    .map(type -> type.getName().replace('.', '/'))
+                    .collect(Collectors.toUnmodifiableSet());
+
+    private static final Set<String> MONITOR_WAITS = Set.of("wait()V", "wait(J)V", "wait(JI)V");
+    private static final Set<String> CONDITION_WAITS =
+            Set.of(
+                    "await()V",
+                    "await(JLjava/util/concurrent/TimeUnit;)Z",
+                    "awaitNanos(J)J",
+                    "awaitUninterruptibly()V");
+    private static final Set<String> PARKS =
+            Set.of(
+                    "park()V",
+                    "park(Ljava/lang/Object;)V",
+                    "parkNanos(J)V",
+                    "parkNanos(Ljava/lang/Object;J)V");
+
+    /// The most bytes that a point adds.
+    private static final int POINT_SIZE = 12;
+
+    /// The JVM's limit of 65,535 bytes for a method, less room for the other transformations.
+    private static final int METHOD_SIZE = 50_000;
+
+    /// Identifies the next point. Collisions only make two instructions change points together.
+    private int site;
+
+    PreemptionHooks(MethodModel method) {
+        var owner = method.parent().orElseThrow().thisClass().asInternalName();
+        site = (owner + method.methodName() + method.methodType()).hashCode();
+    }
+
+    /// Whether a method gets points. A thread cannot be preempted in a static initialiser, and a
+    /// huge method has no room for them.
+    static boolean appliesTo(MethodModel method) {
+        return !InitialiserHooks.is(method)
+                && method.findAttribute(Attributes.code())
+                        .filter(PreemptionHooks::fits)
+                        .isPresent();
+    }
+
+    private static boolean fits(CodeAttribute code) {
+        int room = (METHOD_SIZE - code.codeLength()) / POINT_SIZE;
+        return code.codeLength() <= room
+                || code.elementStream().filter(PreemptionHooks::isPoint).count() <= room;
+    }
+
+    private static boolean isPoint(CodeElement element) {
+        return switch (element) {
+            case FieldInstruction _, ArrayLoadInstruction _, ArrayStoreInstruction _ -> true;
+            case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
+            case InvokeInstruction call ->
+                    !call.name().equalsString(ConstantDescs.INIT_NAME)
+                            && !VALUE_CLASSES.contains(call.owner().asInternalName());
+            default -> false;
+        };
+    }
+
+    @Override
+    public void accept(CodeBuilder to, CodeElement element) {
+        if (!isPoint(element)) {
+            to.with(element);
+        } else if (element instanceof InvokeInstruction call) {
+            call(to, call);
+        } else {
+            point(to).with(element);
+        }
+    }
+
+    private CodeBuilder point(CodeBuilder to) {
+        return to.sipush((short) site++).invokestatic(POINTS, "before", BEFORE);
+    }
+
+    private void call(CodeBuilder to, InvokeInstruction call) {
+        var wait = spuriousType(call);
+        if (wait != null) {
+            point(to).invokestatic(WAKE_UPS, call.name().stringValue(), wait);
+        } else if (call.opcode() != Opcode.INVOKESTATIC && copyReceiver(to, call.typeSymbol())) {
+            to.sipush((short) site++).invokestatic(POINTS, "beforeCall", BEFORE_CALL);
+            to.with(call).invokestatic(POINTS, "afterCall", ConstantDescs.MTD_void);
+        } else {
+            point(to).with(call);
+        }
+    }
+
+    /// Returns the type of the method that replaces a wait, or null for any other call.
+    private static MethodTypeDesc spuriousType(InvokeInstruction call) {
+        var method = call.name().stringValue() + call.type().stringValue();
+        var type = call.typeSymbol();
+        if (call.opcode() != Opcode.INVOKESTATIC && MONITOR_WAITS.contains(method)) {
+            return type.insertParameterTypes(0, ConstantDescs.CD_Object);
+        }
+        return switch (call.owner().asInternalName()) {
+            case "java/util/concurrent/locks/Condition" ->
+                    CONDITION_WAITS.contains(method)
+                            ? type.insertParameterTypes(0, call.owner().asSymbol())
+                            : null;
+            case "java/util/concurrent/locks/LockSupport" -> PARKS.contains(method) ? type : null;
+            default -> null;
+        };
+    }
+
+    /// Pushes a copy of the receiver, if the arguments above it take at most two slots. Saving them
+    /// in local variables would keep objects reachable for longer than the program does.
+    private static boolean copyReceiver(CodeBuilder to, MethodTypeDesc type) {
+        int slots =
+                type.parameterList().stream().mapToInt(it -> TypeKind.from(it).slotSize()).sum();
+        switch (slots) {
+            case 0 -> to.dup();
+            case 1 -> to.dup2().pop();
+            case 2 -> to.dup2_x1().pop2().dup_x2();
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+}
