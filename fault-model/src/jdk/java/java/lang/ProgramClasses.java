@@ -66,6 +66,7 @@ public final class ProgramClasses {
             ProtectionDomain domain,
             String source) {
         var jvm = ProgramThreads.jvm();
+        ProgramModules.prepare(loader);
         if (jvm == null
                 || loader == jvm.loader()
                 || loader instanceof BuiltinClassLoader

@@ -1,6 +1,8 @@
 package java.lang;
 
+import io.faultline.jdk.ClassChanges;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Launch;
 
 import java.lang.reflect.Opened;
 import java.util.Map;
@@ -11,6 +13,18 @@ public final class ProgramProcess {
     private static final long MILLISECOND = 1_000_000;
 
     private ProgramProcess() {}
+
+    /// How the calling process was launched; null outside of programs, and in an adapter.
+    public static Launch launch() {
+        var jvm = ProgramThreads.jvm();
+        return jvm != null && jvm.loader() instanceof ClassChanges loader ? loader.launch() : null;
+    }
+
+    /// The seconds by which the calling process's start date is after the default one.
+    public static long startDateOffset() {
+        var launch = launch();
+        return launch == null ? 0 : launch.startDateOffset();
+    }
 
     @InPlaceOf(value = ProcessHandleImpl.class, forPrograms = true)
     public static ProcessHandleImpl current() {
@@ -63,10 +77,11 @@ public final class ProgramProcess {
         return (jvm.epochNanos() - jvm.age()) / MILLISECOND;
     }
 
-    /// Those of the real JVM are about paths and memory of its machine.
+    /// The program's own. Those of the real JVM are about paths and memory of its machine.
     @InPlaceOf(type = "sun.management.VMManagementImpl", forPrograms = true)
     public static String[] getVmArguments0(Object management) {
-        return new String[0];
+        var launch = launch();
+        return launch == null ? new String[0] : launch.jvmArguments().toArray(new String[0]);
     }
 
     @InPlaceOf(type = "sun.management.MemoryPoolImpl", forPrograms = true)

@@ -7,4 +7,7 @@ public interface ClassChanges {
     ///
     /// @param type the class file
     byte[] apply(byte[] type);
+
+    /// How the process was launched; null for an adapter, which has no command line.
+    Launch launch();
 }

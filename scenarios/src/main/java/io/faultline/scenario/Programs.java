@@ -7,6 +7,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.Executable;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.launch.JvmOptions;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.NodeGroups;
@@ -17,6 +18,7 @@ import io.faultline.scenario.program.MainClass;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramFiles;
+import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ProgramVersion;
 import io.faultline.scenario.program.Project;
@@ -50,9 +52,10 @@ public record Programs(
                 List<String> libraries,
         @Setting(
                         value =
-                                "the average number of field accesses and collection calls after"
-                                    + " which the scheduler preempts a thread; default: a thread"
-                                    + " runs until it blocks",
+                                "the average number of field accesses, array accesses, synchronized"
+                                        + " blocks and calls after which the scheduler preempts a"
+                                        + " thread; also enables priority scheduling and spurious"
+                                        + " wake-ups; default: a thread runs until it blocks",
                         formerly = "interruptEvery")
                 Optional<Integer> preemptEvery,
         @Setting(
@@ -67,6 +70,10 @@ public record Programs(
                         "whether to enable assert statements, as with java -ea; a failed assertion"
                                 + " is a violation; default: disabled")
                 Optional<Boolean> enableAssertions,
+        @Setting(
+                        "options of the java command for all programs except services, such as"
+                                + " --add-opens, -D and -ea; default: none")
+                Optional<List<String>> jvmOptions,
         @Others @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs)
         implements NodeGroups {
@@ -74,6 +81,7 @@ public record Programs(
     public Programs {
         programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
         libraries = List.copyOf(libraries);
+        jvmOptions = jvmOptions.map(List::copyOf);
         if (preemptEvery.filter(steps -> steps < 1).isPresent()) {
             throw new IllegalArgumentException(
                     "preemptEvery must be at least 1; got " + preemptEvery.get());
@@ -144,37 +152,53 @@ public record Programs(
 
     private Part part(String name, Phases phases) {
         var settings = whole(name).on(name, hosts(programOn(name).orElseThrow()));
-        var places = places(settings);
+        var code = launch(name, settings).executable(places(settings));
         var versions = new LinkedHashMap<String, Executable>();
         for (var version : settings.versionNames()) {
             var other = settings.in(version);
-            versions.put(version, new Executable(places(other), other.main().orElseThrow()));
+            versions.put(version, launch(name, other).executable(places(other)));
         }
+        var properties = new LinkedHashMap<>(code.launch().options().properties());
+        properties.putAll(texts(settings.properties()));
         return new ProcessSpec(
                         new NodeId(name),
-                        places,
-                        settings.main().orElseThrow(),
+                        code.classPath(),
+                        code.main(),
                         settings.arguments().stream().map(Literal::text).toList(),
-                        texts(settings.properties()),
+                        properties,
                         texts(settings.environment()),
                         Optional.of(ProgramDirectories.make(name, settings.files())),
                         settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
                         settings.restartAfter(),
-                        preemptEvery.orElse(0),
+                        isSubstitute(code) ? 0 : preemptEvery.orElse(0),
                         stepTime,
-                        enablesAssertions(settings),
+                        code.launch(),
+                        settings.nativeLibraries().orElse(List.of()),
                         Optional.of(Duration.ofNanos(phases.end().nanos())),
                         versions)
                 .named(name);
     }
 
-    private boolean enablesAssertions(ProgramSettings settings) {
-        return settings.enableAssertions().or(this::enableAssertions).orElse(false);
+    /// A race in one of Faultline's own substitutes would be a false alarm.
+    private static boolean isSubstitute(Executable code) {
+        return code.main().startsWith("io.faultline.substitute.");
+    }
+
+    private ProgramLaunch launch(String name, ProgramSettings settings) {
+        return new ProgramLaunch(
+                settings,
+                jvmOptions.filter(_ -> service(name).isEmpty()).orElse(List.of()),
+                enableAssertions.orElse(false));
+    }
+
+    /// The JVM options that the scenario gives a program or host.
+    public JvmOptions jvmOptions(String name) {
+        return launch(name, whole(name)).options();
     }
 
     /// Whether any program executes its `assert` statements.
     public boolean hasAssertionsEnabled() {
-        return programs.keySet().stream().map(this::whole).anyMatch(this::enablesAssertions);
+        return programs.keySet().stream().anyMatch(it -> jvmOptions(it).assertions().enablesAny());
     }
 
     /// Why a program is not due before the end of the run, if it is not.
@@ -340,6 +364,7 @@ public record Programs(
                 preemptEvery,
                 stepTime,
                 enableAssertions,
+                jvmOptions,
                 ready);
     }
 

@@ -267,7 +267,8 @@ class ProgramsTest {
         refuses(
                 REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
                 "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"
-                        + " preemptEvery, stepTime, enableAssertions — did you mean 'classPath'?");
+                        + " preemptEvery, stepTime, enableAssertions, jvmOptions — did you mean"
+                        + " 'classPath'?");
         refuses(
                 REST + "programs: { zk1: { like: zk2 } }",
                 "programs.yaml:5:11: programs: 'like' of zk1 must name a program; got 'zk2'; known:"

@@ -81,6 +81,20 @@ public sealed interface ProgramObserved extends OfPart {
         }
     }
 
+    @Definition(
+            "a program runs the subprocess `command`, which is built in or listed under `commands`;"
+                    + " it exits with `code`")
+    record SubprocessExited(String command, int code) implements ProgramObserved {}
+
+    @Definition("a program tries to run the subprocess `command`, which its host does not have")
+    @Sentence(about = TRUTH, value = "cannot run '{command}': command not found")
+    record SubprocessNotFound(String command) implements ProgramObserved {}
+
+    @Definition(
+            "a program loads the JNI library `name`, which runs as real code, or first calls the C"
+                    + " function `name`, which is `simulated`")
+    record NativeCodeUsed(String name, boolean simulated) implements ProgramObserved {}
+
     @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")
     record PortOpened(int port) implements ProgramObserved {}

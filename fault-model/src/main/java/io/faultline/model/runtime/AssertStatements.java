@@ -1,5 +1,7 @@
 package io.faultline.model.runtime;
 
+import io.faultline.model.runtime.launch.AssertionRules;
+
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
@@ -46,9 +48,9 @@ final class AssertStatements implements CodeTransform {
 
     private AssertStatements() {}
 
-    static byte[] enabledIn(byte[] bytes) {
+    static byte[] enabledIn(byte[] bytes, AssertionRules rules) {
         var type = CLASS_FILE.parse(bytes);
-        return hasAny(type)
+        return hasAny(type) && rules.enables(type.thisClass().asInternalName().replace('/', '.'))
                 ? CLASS_FILE.transformClass(
                         type,
                         ClassTransform.transformingMethodBodies(

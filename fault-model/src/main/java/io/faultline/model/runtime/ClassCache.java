@@ -1,6 +1,7 @@
 package io.faultline.model.runtime;
 
 import io.faultline.jdk.GuestJvm;
+import io.faultline.model.runtime.launch.AssertionRules;
 import io.faultline.model.runtime.patch.CallRedirector;
 import io.faultline.model.runtime.patch.Replacements;
 
@@ -37,7 +38,7 @@ final class ClassCache {
 
     private final URLClassLoader files;
     private final CallRedirector redirect;
-    private final boolean enableAssertions;
+    private final AssertionRules assertions;
     private final UnaryOperator<URL> seen;
     private final Map<String, Changed> classes = new ConcurrentHashMap<>();
     private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
@@ -62,9 +63,9 @@ final class ClassCache {
     private ClassCache(
             URL[] places,
             CallRedirector redirect,
-            boolean enableAssertions,
+            AssertionRules assertions,
             UnaryOperator<URL> seen) {
-        this.enableAssertions = enableAssertions;
+        this.assertions = assertions;
         this.files = new URLClassLoader(places, null);
         this.redirect = redirect;
         this.seen = seen;
@@ -84,20 +85,20 @@ final class ClassCache {
 
     /// @param kind who loads them
     /// @param redirect how they are changed for it
-    /// @param enableAssertions whether their `assert` statements are executed
+    /// @param assertions which of their `assert` statements are executed
     /// @param seen the address that it is told of a file
     static ClassCache of(
             URL[] places,
             String kind,
             Supplier<CallRedirector> redirect,
-            boolean enableAssertions,
+            AssertionRules assertions,
             UnaryOperator<URL> seen) {
         return ALL.compute(
-                Arrays.toString(places) + kind + (enableAssertions ? " -ea" : ""),
+                Arrays.toString(places) + kind + assertions,
                 (_, known) ->
                         known != null && known.jars.stream().allMatch(FileVersion::isCurrent)
                                 ? known
-                                : new ClassCache(places, redirect.get(), enableAssertions, seen));
+                                : new ClassCache(places, redirect.get(), assertions, seen));
     }
 
     /// The calling program stands still meanwhile, and none of this is a part of it.
@@ -163,7 +164,10 @@ final class ClassCache {
     }
 
     private byte[] change(byte[] original) {
-        var type = enableAssertions ? AssertStatements.enabledIn(original) : original;
+        var type =
+                assertions.enablesAny()
+                        ? AssertStatements.enabledIn(original, assertions)
+                        : original;
         return redirect.apply(ClassFile.of().parse(type), Replacements.PROGRAMS).orElse(type);
     }
 

@@ -17,6 +17,8 @@ import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.disk.ProgramDisk;
+import io.faultline.model.runtime.launch.ProcessLaunch;
+import io.faultline.model.runtime.launch.StartDate;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.runtime.net.NetworkStack;
 
@@ -35,6 +37,7 @@ class JavaProcess extends Guest implements Upgradable {
     private final NetworkStack network;
     private final OutputObserver printed = new OutputObserver();
     private final HostDisks disks;
+    private final StartDate startDate;
     private ProgramDisk disk;
     private GuestJvm jvm;
     private int starts;
@@ -47,6 +50,8 @@ class JavaProcess extends Guest implements Upgradable {
         this.network = NameService.of(world).stack(host());
         this.command = command;
         this.disks = HostDisks.of(world);
+        this.startDate = StartDate.of(world);
+        command.launch().startDate().ifPresent(startDate::set);
         command.folder().ifPresent(root -> disks.add(command.node().name(), root));
     }
 
@@ -82,7 +87,10 @@ class JavaProcess extends Guest implements Upgradable {
         }
         Kronos.observe(new ProgramStarted(++starts));
         hangs = false;
-        var loader = new ProgramLoader(command);
+        var loader =
+                new ProgramLoader(
+                        command,
+                        new ProcessLaunch(command.launch(), command.node().name(), startDate));
         jvm =
                 GuestJvm.start(
                         new NodePlatform(this, command, network, disk, printed::add, this::ended),

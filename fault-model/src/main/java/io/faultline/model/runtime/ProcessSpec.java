@@ -5,6 +5,7 @@ import io.faultline.model.Guest;
 import io.faultline.model.OwnActor;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.launch.LaunchSpec;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,9 @@ import java.util.Optional;
 /// @param preemptEvery the average number of steps after which the scheduler preempts a thread; 0
 ///   for no preemption
 /// @param stepTime the processor time that a thread uses each time it runs until it blocks
-/// @param enableAssertions whether its `assert` statements are executed
+/// @param launch its JVM options, and the commands that it can run
+/// @param nativeLibraries parts of the file names of the JNI libraries that it may load besides the
+///   built-in ones
 /// @param runEnds when the run ends, if that is known: its threads are checked a last time then
 /// @param versions the other versions to which a restart can switch, by name
 public record ProcessSpec(
@@ -40,7 +43,8 @@ public record ProcessSpec(
         Optional<Duration> restartAfter,
         int preemptEvery,
         Duration stepTime,
-        boolean enableAssertions,
+        LaunchSpec launch,
+        List<String> nativeLibraries,
         Optional<Duration> runEnds,
         Map<String, Executable> versions)
         implements OwnActor {
@@ -55,39 +59,7 @@ public record ProcessSpec(
         }
     }
 
-    /// One with a single version.
-    public ProcessSpec(
-            NodeId node,
-            List<Path> classPath,
-            String main,
-            List<String> arguments,
-            Map<String, String> properties,
-            Map<String, String> environment,
-            Optional<Path> folder,
-            Duration starts,
-            Optional<Duration> restartAfter,
-            int preemptEvery,
-            Duration stepTime,
-            boolean enableAssertions,
-            Optional<Duration> runEnds) {
-        this(
-                node,
-                classPath,
-                main,
-                arguments,
-                properties,
-                environment,
-                folder,
-                starts,
-                restartAfter,
-                preemptEvery,
-                stepTime,
-                enableAssertions,
-                runEnds,
-                Map.of());
-    }
-
-    /// One without assertions, in a run whose end is not known.
+    /// One without JVM options, in a run whose end is not known.
     public ProcessSpec(
             NodeId node,
             List<Path> classPath,
@@ -112,7 +84,8 @@ public record ProcessSpec(
                 restartAfter,
                 preemptEvery,
                 stepTime,
-                false,
+                LaunchSpec.PLAIN,
+                List.of(),
                 Optional.empty(),
                 Map.of());
     }
@@ -159,7 +132,8 @@ public record ProcessSpec(
     /// The same program with the code of one of its versions.
     ProcessSpec in(String version) {
         var code = versions.get(version);
-        return Changed.in(this, "classPath", code.classPath(), "main", code.main());
+        return Changed.in(
+                this, "classPath", code.classPath(), "main", code.main(), "launch", code.launch());
     }
 
     @Override

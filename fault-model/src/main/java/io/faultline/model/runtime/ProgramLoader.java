@@ -1,7 +1,9 @@
 package io.faultline.model.runtime;
 
 import io.faultline.jdk.ClassChanges;
+import io.faultline.jdk.Launch;
 import io.faultline.model.runtime.disk.LibraryDirectory;
+import io.faultline.model.runtime.launch.AssertionRules;
 import io.faultline.model.runtime.patch.AddedClasses;
 import io.faultline.model.runtime.patch.CallRedirector;
 import io.faultline.model.runtime.patch.NativeMethods;
@@ -31,13 +33,15 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
     private static final Replacements REPLACEMENTS = new Replacements(AddedClasses.classes());
 
     private final ClassCache known;
+    private final Launch launch;
 
     /// Classes of a program, which finds them where its machine has its libraries.
-    ProgramLoader(ProcessSpec command) {
+    ProgramLoader(ProcessSpec command, Launch launch) {
         var libraries = new LibraryDirectory(command.classPath());
         var places = urls(command.classPath());
         boolean hasFolder = command.folder().isPresent();
         super(hasFolder ? libraries.urls() : places, getPlatformClassLoader());
+        this.launch = launch;
         boolean isInterruptible = command.preemptEvery() > 0;
         this.known =
                 ClassCache.of(
@@ -49,7 +53,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                                         new NativeMethods(),
                                         isInterruptible,
                                         (_, _) -> false),
-                        command.enableAssertions(),
+                        command.launch().options().assertions(),
                         hasFolder ? libraries::seen : UnaryOperator.identity());
     }
 
@@ -60,12 +64,13 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
     /// @param more calls something else than what a class names, if it returns true
     public ProgramLoader(ClassLoader known, BiPredicate<CodeBuilder, InvokeInstruction> more) {
         super(places(known), new Common(known));
+        this.launch = null;
         this.known =
                 ClassCache.of(
                         getURLs(),
                         " of an actor",
                         () -> new CallRedirector(REPLACEMENTS, new NativeMethods(), false, more),
-                        false,
+                        AssertionRules.DISABLED,
                         UnaryOperator.identity());
     }
 
@@ -170,5 +175,10 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
     @Override
     public byte[] apply(byte[] type) {
         return known.changed(type);
+    }
+
+    @Override
+    public Launch launch() {
+        return launch;
     }
 }

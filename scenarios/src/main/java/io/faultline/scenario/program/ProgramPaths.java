@@ -41,8 +41,11 @@ public record ProgramPaths(Inputs inputs) {
         var found = changed(programs, CLASS_PATH, this::classPath);
         var names = new ArrayList<Yaml>();
         var projects = new ProjectSettings(inputs);
+        var options = new JvmOptionSettings(inputs);
+        options.check(programs);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
+                options.check(program);
                 var built =
                         projects.fill(
                                 changed(program, CLASS_PATH, this::classPath),
@@ -59,6 +62,7 @@ public record ProgramPaths(Inputs inputs) {
                 names.addAll(hosts(entry.key(), program));
             }
         }
+        options.remark();
         return scenario.with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
                 .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));

@@ -64,7 +64,19 @@ public record ProgramSettings(
         @Setting(
                         "whether to enable the program's assert statements; default:"
                                 + " programs.enableAssertions")
-                Optional<Boolean> enableAssertions) {
+                Optional<Boolean> enableAssertions,
+        @Setting(
+                        "options of the java command, such as --add-opens, -D and -ea, after"
+                                + " programs.jvmOptions; default: none")
+                Optional<List<String>> jvmOptions,
+        @Setting(
+                        "fixed results of subprocesses, by the first words of the command line;"
+                                + " default: only the built-in commands exist")
+                Optional<Map<String, CommandSettings>> commands,
+        @Setting(
+                        "JNI libraries that the program may load besides the built-in ones, each"
+                                + " given as a part of its file name; default: none")
+                Optional<List<String>> nativeLibraries) {
 
     /// The largest number of replicas.
     static final int MAX_REPLICAS = 250;
@@ -72,6 +84,12 @@ public record ProgramSettings(
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
         versions = versions.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
+        jvmOptions = jvmOptions.map(List::copyOf);
+        commands = commands.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
+        nativeLibraries = nativeLibraries.map(List::copyOf);
+        if (nativeLibraries.orElse(List.of()).stream().anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException("nativeLibraries must not have a blank entry");
+        }
         requireOneOrigin(project, classPath);
         if (replicas.filter(count -> count < 1 || count > MAX_REPLICAS).isPresent()) {
             throw new IllegalArgumentException(
@@ -120,6 +138,9 @@ public record ProgramSettings(
                 Optional.empty(),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -215,10 +236,13 @@ public record ProgramSettings(
                 versions.or(other::versions),
                 starts.or(other::starts),
                 restartAfter.or(other::restartAfter),
-                enableAssertions.or(other::enableAssertions));
+                enableAssertions.or(other::enableAssertions),
+                jvmOptions.or(other::jvmOptions),
+                commands.map(own -> with(other.commands.orElse(Map.of()), own)).or(other::commands),
+                nativeLibraries.or(other::nativeLibraries));
     }
 
-    private static Map<String, Literal> with(Map<String, Literal> some, Map<String, Literal> more) {
+    private static <V> Map<String, V> with(Map<String, V> some, Map<String, V> more) {
         var all = new LinkedHashMap<>(some);
         all.putAll(more);
         return all;

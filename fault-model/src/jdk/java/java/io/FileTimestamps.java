@@ -1,0 +1,25 @@
+package java.io;
+
+import io.faultline.jdk.InPlaceOf;
+
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+
+/// Has `File.setLastModified` respect the scenario's start date, as [sun.nio.fs.FileDates] does.
+public final class FileTimestamps {
+
+    private FileTimestamps() {}
+
+    @InPlaceOf(value = FileSystem.class, forPrograms = true)
+    public static boolean setLastModifiedTime(FileSystem system, File file, long millis) {
+        if (ProgramProcess.startDateOffset() == 0) {
+            return system.setLastModifiedTime(file, millis);
+        }
+        try {
+            Files.setLastModifiedTime(file.toPath(), FileTime.fromMillis(millis));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

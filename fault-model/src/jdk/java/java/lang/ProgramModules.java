@@ -1,0 +1,40 @@
+package java.lang;
+
+import io.faultline.jdk.HashCodes;
+
+import jdk.internal.loader.BuiltinClassLoader;
+
+/// Applies `--add-opens` and `--add-exports` to the unnamed modules of one process. The JVM's own
+/// `ALL-UNNAMED` would include the other processes and later runs.
+public final class ProgramModules {
+
+    private ProgramModules() {}
+
+    /// Called before a loader defines a class.
+    static void prepare(ClassLoader loader) {
+        if (loader == null
+                || loader instanceof BuiltinClassLoader
+                || !ProgramThreads.isHere()
+                || !loader.classes.isEmpty()) {
+            return;
+        }
+        var unnamed = loader.getUnnamedModule();
+        HashCodes.fix(unnamed, 1); // HotSpot prints it in the message of an IllegalAccessError.
+        var launch = ProgramProcess.launch();
+        if (launch == null) {
+            return;
+        }
+        for (var access : launch.packages()) {
+            var module = ModuleLayer.boot().findModule(access.module()).orElseThrow();
+            grant(module, access.name(), unnamed, access.isOpen());
+        }
+    }
+
+    /// Exports or opens a package to one module of the calling process.
+    public static void grant(Module module, String name, Module to, boolean isOpen) {
+        ProgramThreads.outside(() -> {
+            module.implAddExportsOrOpens(name, to, isOpen, true);
+            return null;
+        });
+    }
+}

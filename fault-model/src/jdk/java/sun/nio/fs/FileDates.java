@@ -1,0 +1,62 @@
+package sun.nio.fs;
+
+import io.faultline.jdk.InPlaceOf;
+
+import java.util.concurrent.TimeUnit;
+
+/// Shifts the timestamps of files by the scenario's start date.
+///
+/// Real files always have the timestamps that they would have with the default start date. These
+/// lie in the past, which tells them apart from the ones that the real kernel sets.
+public final class FileDates {
+
+    private FileDates() {}
+
+    private static long stored(long nanos) {
+        return nanos - TimeUnit.SECONDS.toNanos(ProgramProcess.startDateOffset());
+    }
+
+    private static void shift(UnixFileAttributes attributes) {
+        long seconds = ProgramProcess.startDateOffset();
+        attributes.st_atime_sec += seconds;
+        attributes.st_mtime_sec += seconds;
+        attributes.st_ctime_sec += seconds;
+    }
+
+    @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
+    public static void futimens0(int file, long accessed, long modified) throws UnixException {
+        UnixNativeDispatcher.futimens0(file, stored(accessed), stored(modified));
+    }
+
+    @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
+    public static void utimensat0(int directory, long path, long accessed, long modified, int flags)
+            throws UnixException {
+        UnixNativeDispatcher.utimensat0(directory, path, stored(accessed), stored(modified), flags);
+    }
+
+    @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
+    public static int stat0(long path, UnixFileAttributes attributes) {
+        int errno = UnixNativeDispatcher.stat0(path, attributes);
+        shift(attributes);
+        return errno;
+    }
+
+    @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
+    public static void lstat0(long path, UnixFileAttributes attributes) throws UnixException {
+        UnixNativeDispatcher.lstat0(path, attributes);
+        shift(attributes);
+    }
+
+    @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
+    public static void fstat0(int file, UnixFileAttributes attributes) throws UnixException {
+        UnixNativeDispatcher.fstat0(file, attributes);
+        shift(attributes);
+    }
+
+    @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
+    public static void fstatat0(int directory, long path, int flags, UnixFileAttributes attributes)
+            throws UnixException {
+        UnixNativeDispatcher.fstatat0(directory, path, flags, attributes);
+        shift(attributes);
+    }
+}

@@ -1,0 +1,88 @@
+package io.faultline.model.runtime.disk;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// Shows the files around a program's class path, read-only and at the same relative positions.
+///
+/// The class path is in the [LibraryDirectory], so that is also where the other files of its real
+/// directories appear. The parent of a directory named `lib` is the application's home, and appears
+/// one level up. A name that none of them has leads into the program's root, where it can be
+/// created.
+final class ApplicationDirectory {
+
+    private static final String HOME = "/usr/share";
+    private static final String LIBRARIES = HOME + "/java";
+    private static final Set<String> LIBRARY_NAMES = Set.of("lib", "libs");
+
+    /// A real directory, and the name under which its entries appear.
+    private record Mount(String name, String real) {}
+
+    private final String root;
+    private final LibraryDirectory libraries;
+    private final List<Mount> mounts = new ArrayList<>();
+
+    /// @param root the real path of the program's root
+    /// @param directories that contain entries of the class path
+    ApplicationDirectory(String root, LibraryDirectory libraries, List<Path> directories) {
+        this.root = root;
+        this.libraries = libraries;
+        directories.forEach(directory -> mount(LIBRARIES, directory));
+        for (var directory : directories) {
+            if (LIBRARY_NAMES.stream().anyMatch(directory::endsWith)) {
+                mount(HOME, directory.getParent());
+            }
+        }
+    }
+
+    /// A directory that holds the roots of the programs, such as `/tmp`, stays hidden.
+    private void mount(String name, Path directory) {
+        var real = FileTree.canonical(directory.toString());
+        if (!Path.of(root).startsWith(real)) {
+            mounts.add(new Mount(name, real));
+        }
+    }
+
+    /// Where a file really is; null if its name has nothing to do with the application.
+    ///
+    /// @param whole an absolute and normalized name
+    String real(String whole) {
+        if (mounts.isEmpty() || !isIn(HOME, whole)) {
+            return null;
+        }
+        var name = isIn(LIBRARIES, whole) ? LIBRARIES : HOME;
+        var rest = whole.substring(name.length());
+        var first = rest.indexOf('/', 1) < 0 ? rest : rest.substring(0, rest.indexOf('/', 1));
+        if (new File(root + name + first).exists()) {
+            return null;
+        }
+        var candidates = mounts.stream().filter(mount -> mount.name.equals(name)).toList();
+        for (var mount : candidates) {
+            if (new File(mount.real + first).exists()) {
+                return mount.real + rest;
+            }
+        }
+        return candidates.isEmpty() ? null : root + rest;
+    }
+
+    /// What the program calls a real file outside its root.
+    String seen(String real) {
+        for (var mount : mounts) {
+            if (isIn(mount.real, real)) {
+                var name = mount.name + real.substring(mount.real.length());
+                var listed = libraries.real(name);
+                if (real.equals(listed == null ? real(name) : FileTree.canonical(listed))) {
+                    return name;
+                }
+            }
+        }
+        return real;
+    }
+
+    private static boolean isIn(String directory, String name) {
+        return name.equals(directory) || name.startsWith(directory + "/");
+    }
+}

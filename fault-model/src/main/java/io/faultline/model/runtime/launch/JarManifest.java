@@ -1,0 +1,54 @@
+package io.faultline.model.runtime.launch;
+
+import io.faultline.jdk.Launch.PackageAccess;
+import io.faultline.model.Changed;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+
+/// The attributes of a jar's manifest that `java -jar` and `-javaagent` read.
+public final class JarManifest {
+
+    private final Attributes attributes;
+
+    private JarManifest(Attributes attributes) {
+        this.attributes = attributes;
+    }
+
+    /// Has no attributes if the path is not a jar.
+    public static JarManifest of(Path jar) {
+        try (var file = new JarFile(jar.toFile(), false)) {
+            var manifest = file.getManifest();
+            return new JarManifest(
+                    manifest == null ? new Attributes() : manifest.getMainAttributes());
+        } catch (IOException _) {
+            return new JarManifest(new Attributes());
+        }
+    }
+
+    /// The value of an attribute; empty if the manifest lacks it.
+    public String get(String name) {
+        return Objects.toString(attributes.getValue(name), "").strip();
+    }
+
+    /// Adds what `java -jar` takes from the manifest. Like `java`, it skips unknown packages.
+    public JvmOptions addTo(JvmOptions options) {
+        var packages = new ArrayList<>(options.packages());
+        Stream.concat(packages("Add-Exports", false), packages("Add-Opens", true))
+                .filter(JvmOptionParser::exists)
+                .forEach(packages::add);
+        return Changed.in(options, "packages", packages);
+    }
+
+    private Stream<PackageAccess> packages(String attribute, boolean isOpen) {
+        return Stream.of(get(attribute).split(" "))
+                .map(entry -> entry.split("/"))
+                .filter(names -> names.length == 2)
+                .map(names -> new PackageAccess(names[0], names[1], isOpen));
+    }
+}

@@ -1,0 +1,262 @@
+package io.faultline.model.runtime.launch;
+
+import io.faultline.jdk.Launch.PackageAccess;
+import io.faultline.model.runtime.launch.JvmOptions.Agent;
+import io.faultline.model.runtime.launch.JvmOptions.Ignored;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Sorts JVM options into those that are applied, ignored with a reason, or refused with a remedy.
+final class JvmOptionParser {
+
+    private static final String ALL_UNNAMED = "ALL-UNNAMED";
+
+    /// The options whose value may be the next word.
+    static final Set<String> WITH_VALUE =
+            Set.of(
+                    "--add-opens",
+                    "--add-exports",
+                    "--add-reads",
+                    "--add-modules",
+                    "--enable-native-access");
+
+    /// The options that describe what holds for every program.
+    private static final Set<String> ALWAYS_ON =
+            Set.of(
+                    "-server",
+                    "-dsa",
+                    "-disablesystemassertions",
+                    "--enable-preview",
+                    "--finalization=disabled",
+                    "--illegal-native-access=allow",
+                    "--sun-misc-unsafe-memory-access=allow");
+
+    private static final Set<String> ALL_MODULES = Set.of("java.se", "ALL-DEFAULT", "ALL-SYSTEM");
+
+    private static final String SHARED_JVM = "all programs share one JVM";
+
+    /// A text for the options that begin in one of several ways.
+    private record Rule(String text, String... prefixes) {
+
+        static String find(List<Rule> rules, String option) {
+            return rules.stream()
+                    .filter(rule -> Stream.of(rule.prefixes).anyMatch(option::startsWith))
+                    .map(Rule::text)
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
+
+    private static final List<Rule> REMEDIES =
+            List.of(
+                    new Rule(
+                            "list the options of the file in jvmOptions",
+                            "@",
+                            "-XX:Flags=",
+                            "-XX:VMOptionsFile="),
+                    new Rule(
+                            "use the setting classPath",
+                            "-cp",
+                            "-classpath",
+                            "--class-path",
+                            "-jar",
+                            "-Xbootclasspath"),
+                    new Rule(
+                            "list the modules' jars in classPath, and set main",
+                            "-p",
+                            "-m",
+                            "--module",
+                            "--upgrade-module-path"),
+                    new Rule(
+                            "remove it, and debug with 'faultline replay --debug'",
+                            "-agentlib:jdwp",
+                            "-Xrunjdwp",
+                            "-Xdebug"),
+                    new Rule(
+                            "native agents cannot be simulated, so remove it",
+                            "-agentlib",
+                            "-agentpath",
+                            "-Xrun"),
+                    new Rule(
+                            "all programs share the JDK's modules, so remove it",
+                            "--patch-module",
+                            "--limit-modules"));
+
+    private static final List<Rule> REASONS =
+            List.of(
+                    new Rule(
+                            SHARED_JVM,
+                            "-Xms",
+                            "-Xmx",
+                            "-Xmn",
+                            "-Xss",
+                            "-XX:",
+                            "-Xlog",
+                            "-verbose",
+                            "-Xshare",
+                            "-Xnoclassgc",
+                            "-Xint",
+                            "-Xcomp",
+                            "-Xmixed",
+                            "-Xbatch",
+                            "-Xrs",
+                            "-Xverify",
+                            "-noverify",
+                            "-Xcheck:jni",
+                            "-Xdiag",
+                            "-XshowSettings",
+                            "-showversion",
+                            "--show-version",
+                            "-client",
+                            "-esa",
+                            "-enablesystemassertions",
+                            "--add-reads=",
+                            "--finalization=",
+                            "--illegal-access=",
+                            "--illegal-native-access=",
+                            "--sun-misc-unsafe-memory-access=",
+                            "-Djava.system.class.loader="),
+                    new Rule("the JMX agent is not started", "-Dcom.sun.management.jmxremote"));
+
+    private final List<String> arguments = new ArrayList<>();
+    private final Map<String, String> properties = new LinkedHashMap<>();
+    private final List<PackageAccess> packages = new ArrayList<>();
+    private final List<Agent> agents = new ArrayList<>();
+    private final List<Ignored> ignored = new ArrayList<>();
+    private AssertionRules assertions;
+
+    JvmOptionParser(boolean enableAssertions) {
+        assertions = AssertionRules.DISABLED.withDefault(enableAssertions);
+    }
+
+    JvmOptions parse(List<String> words) {
+        for (var rest = words.iterator(); rest.hasNext(); ) {
+            var option = rest.next();
+            var parts = option.strip().split("\\s+", 2);
+            if (WITH_VALUE.contains(parts[0])) {
+                if (parts.length == 1 && !rest.hasNext()) {
+                    throw new IllegalArgumentException(option + " must have a value");
+                }
+                option = parts[0] + "=" + (parts.length == 1 ? rest.next() : parts[1]);
+            }
+            arguments.add(option);
+            read(option);
+        }
+        return new JvmOptions(
+                List.copyOf(arguments),
+                Collections.unmodifiableMap(properties),
+                List.copyOf(packages),
+                assertions,
+                List.copyOf(agents),
+                List.copyOf(ignored));
+    }
+
+    private void read(String option) {
+        var remedy = Rule.find(REMEDIES, option);
+        if (remedy != null) {
+            throw refusal(option, remedy);
+        }
+        if (!option.startsWith("-D") && option.matches("(?s).*\\s-.*")) {
+            throw new IllegalArgumentException(
+                    "each item must be one JVM option; got '%s'".formatted(option));
+        }
+        var reason = Rule.find(REASONS, option);
+        if (reason != null) {
+            ignored.add(new Ignored(option, reason));
+        }
+        if (option.startsWith("-D")) {
+            property(option);
+        } else if (reason == null && !ALWAYS_ON.contains(option)) {
+            apply(option);
+        }
+    }
+
+    private void property(String option) {
+        var parts = option.substring("-D".length()).split("=", 2);
+        if (parts[0].isEmpty() || parts[0].chars().anyMatch(Character::isWhitespace)) {
+            throw new IllegalArgumentException(
+                    "a system property must be written as -Dname=value; got '%s'"
+                            .formatted(option));
+        }
+        properties.put(parts[0], parts.length == 1 ? "" : parts[1]);
+    }
+
+    private void apply(String option) {
+        var parts = option.split(option.startsWith("--") ? "=" : ":", 2);
+        var value = parts.length == 1 ? "" : parts[1];
+        switch (parts[0]) {
+            case "--add-opens" -> access(option, value, true);
+            case "--add-exports" -> access(option, value, false);
+            case "--add-modules" -> requireModules(option, value);
+            case "--enable-native-access" -> {}
+            case "-ea", "-enableassertions" -> assertions(value, true);
+            case "-da", "-disableassertions" -> assertions(value, false);
+            default ->
+                    throw refusal(
+                            option,
+                            option.startsWith("-")
+                                    ? "remove it, or use --add-opens, --add-exports, -D, -ea, -da"
+                                            + " or -javaagent"
+                                    : "an option must begin with '-'; the arguments of main belong"
+                                            + " in arguments");
+        }
+    }
+
+    private void assertions(String scope, boolean isEnabled) {
+        assertions =
+                scope.isEmpty()
+                        ? assertions.withDefault(isEnabled)
+                        : assertions.with(scope, isEnabled);
+    }
+
+    private void access(String option, String value, boolean isOpen) {
+        var sides = value.split("=", 2);
+        var names = sides[0].split("/");
+        if (sides.length != 2 || names.length != 2 || sides[1].isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'%s' must name a module, a package and a target, as in %s=java.base/java.nio=%s"
+                            .formatted(option, option.split("=")[0], ALL_UNNAMED));
+        }
+        var access = new PackageAccess(names[0], names[1], isOpen);
+        if (!exists(access)) {
+            ignored.add(new Ignored(option, "the JDK has no such package"));
+        } else if (List.of(sides[1].split(",")).contains(ALL_UNNAMED)) {
+            packages.add(access);
+        } else {
+            ignored.add(
+                    new Ignored(
+                            option,
+                            "programs run on the class path, so the target must be "
+                                    + ALL_UNNAMED));
+        }
+    }
+
+    static boolean exists(PackageAccess access) {
+        return ModuleLayer.boot()
+                .findModule(access.module())
+                .filter(module -> module.getPackages().contains(access.name()))
+                .isPresent();
+    }
+
+    private static void requireModules(String option, String names) {
+        for (var name : names.split(",")) {
+            if (!ALL_MODULES.contains(name) && ModuleLayer.boot().findModule(name).isEmpty()) {
+                throw refusal(
+                        option,
+                        "programs have only the JDK's default modules, so remove '%s'"
+                                .formatted(name));
+            }
+        }
+    }
+
+    private static IllegalArgumentException refusal(String option, String remedy) {
+        return new IllegalArgumentException(
+                "the JVM option '%s' is not supported; %s".formatted(option, remedy));
+    }
+}

@@ -1,0 +1,172 @@
+package io.faultline.model.runtime.subprocess;
+
+import io.faultline.jdk.Launch.CommandResult;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The built-in `chmod`, `df`, `du -s` and `ls -ld`. They use the JDK on the program's thread, so
+/// they see the program's files and nothing else.
+///
+/// @param directory the working directory
+record FileCommands(Path directory) {
+
+    private static final long KILOBYTE = 1024;
+    private static final long BLOCK = 4096;
+    private static final int PERMISSIONS = 0b111_111_111_111;
+    private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
+
+    private static final String DF_HEADER =
+            "Filesystem     1024-blocks      Used Available Capacity Mounted on\n";
+
+    /// What a command does with one operand.
+    private interface Action {
+        /// @return its output
+        String on(Path file, String name) throws IOException;
+    }
+
+    /// Returns nothing for options that are not simulated.
+    Optional<CommandResult> run(String name, List<String> words) {
+        var arguments = CommandArguments.of(words);
+        var files = arguments.operands().isEmpty() ? List.of(".") : arguments.operands();
+        return Optional.ofNullable(
+                switch (name) {
+                    case "chmod" -> chmod(arguments);
+                    case "df" ->
+                            arguments.hasOnly("kP")
+                                    ? each(name, DF_HEADER, files, (file, _) -> free(file))
+                                    : null;
+                    case "du" ->
+                            arguments.hasOnly("sk") && arguments.has('s')
+                                    ? each(name, "", files, FileCommands::usage)
+                                    : null;
+                    default ->
+                            arguments.hasOnly("ld") && arguments.has('l') && arguments.has('d')
+                                    ? each(name, "", files, FileCommands::listing)
+                                    : null;
+                });
+    }
+
+    private CommandResult each(String command, String header, List<String> files, Action action) {
+        var stdout = new StringBuilder(header);
+        var stderr = new StringBuilder();
+        for (var name : files) {
+            try {
+                stdout.append(action.on(directory.resolve(name), name));
+            } catch (IOException e) {
+                stderr.append(error(command, name, e));
+            } catch (UncheckedIOException e) {
+                stderr.append(error(command, name, e.getCause()));
+            }
+        }
+        return new CommandResult(stdout.toString(), stderr.toString(), stderr.isEmpty() ? 0 : 1);
+    }
+
+    private static String error(String command, String name, IOException cause) {
+        var reason =
+                switch (cause) {
+                    case NoSuchFileException _ -> "No such file or directory";
+                    case FileSystemException other ->
+                            Objects.toString(other.getReason(), "Permission denied");
+                    default -> cause.getMessage();
+                };
+        return "%s: cannot access '%s': %s\n".formatted(command, name, reason);
+    }
+
+    private CommandResult chmod(CommandArguments arguments) {
+        var operands = arguments.operands();
+        if (!arguments.hasOnly("R")
+                || operands.size() < 2
+                || !new FileMode(operands.getFirst()).isValid()) {
+            return null;
+        }
+        var mode = new FileMode(operands.getFirst());
+        return each(
+                "chmod",
+                "",
+                operands.subList(1, operands.size()),
+                (file, _) -> {
+                    change(file, mode, arguments.has('R'));
+                    return "";
+                });
+    }
+
+    private static void change(Path file, FileMode mode, boolean isRecursive) throws IOException {
+        boolean isDirectory = Files.isDirectory(file);
+        int before = (Integer) Files.getAttribute(file, "unix:mode") & PERMISSIONS;
+        Files.setAttribute(file, "unix:mode", mode.applyTo(before, isDirectory));
+        if (isRecursive && isDirectory) {
+            try (var entries = Files.newDirectoryStream(file, it -> !Files.isSymbolicLink(it))) {
+                for (var entry : entries) {
+                    change(entry, mode, true);
+                }
+            }
+        }
+    }
+
+    private static String free(Path file) throws IOException {
+        var store = Files.getFileStore(file);
+        long total = store.getTotalSpace() / KILOBYTE;
+        long available = store.getUsableSpace() / KILOBYTE;
+        long used = total - available;
+        return String.format(
+                Locale.ROOT,
+                "%-14s %11d %9d %9d %7d%% /\n",
+                store.name(),
+                total,
+                used,
+                available,
+                Math.ceilDiv(100 * used, total));
+    }
+
+    private static String usage(Path root, String name) throws IOException {
+        long blocks = 0;
+        try (var files = Files.walk(root)) {
+            for (var file : files.toList()) {
+                blocks += Math.ceilDiv(size(attributes(file)), BLOCK);
+            }
+        }
+        return blocks * BLOCK / KILOBYTE + "\t" + name + "\n";
+    }
+
+    private static String listing(Path file, String name) throws IOException {
+        var attributes = attributes(file);
+        var time = attributes.lastModifiedTime().toInstant().atOffset(ZoneOffset.UTC);
+        int month = 3 * time.getMonth().ordinal();
+        return String.format(
+                Locale.ROOT,
+                "%s%s %d %s %s %d %s %2d %02d:%02d %s\n",
+                attributes.isDirectory() ? "d" : attributes.isSymbolicLink() ? "l" : "-",
+                PosixFilePermissions.toString(attributes.permissions()),
+                attributes.isDirectory() ? 2 : 1,
+                HostCommands.USER,
+                HostCommands.USER,
+                size(attributes),
+                MONTHS.substring(month, month + 3),
+                time.getDayOfMonth(),
+                time.getHour(),
+                time.getMinute(),
+                attributes.isSymbolicLink() ? name + " -> " + Files.readSymbolicLink(file) : name);
+    }
+
+    private static PosixFileAttributes attributes(Path file) throws IOException {
+        return Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /// The size of a directory depends on the real file system.
+    private static long size(PosixFileAttributes attributes) {
+        return attributes.isDirectory() ? BLOCK : attributes.size();
+    }
+}

@@ -1,0 +1,60 @@
+package io.faultline.model.runtime.subprocess;
+
+import java.util.regex.Pattern;
+
+/// The mode argument of `chmod`: octal, or symbolic as in `u+x,go-w`.
+record FileMode(String text) {
+
+    private static final Pattern OCTAL = Pattern.compile("0*[0-7]{1,4}");
+    private static final Pattern CLAUSE = Pattern.compile("([ugoa]*)([-+=])([rwxX]*)");
+
+    private static final int USER = 0b111_000_000;
+    private static final int GROUP = 0b000_111_000;
+    private static final int OTHERS = 0b000_000_111;
+    private static final int READ = 0b100_100_100;
+    private static final int WRITE = 0b010_010_010;
+    private static final int EXECUTE = 0b001_001_001;
+
+    /// What a clause without `u`, `g`, `o` or `a` may change under the usual umask of 022.
+    private static final int UNMASKED = 0b111_101_101;
+
+    boolean isValid() {
+        return OCTAL.matcher(text).matches()
+                || Pattern.compile(",").splitAsStream(text).allMatch(CLAUSE.asMatchPredicate());
+    }
+
+    /// Returns the permission bits of a file after the change.
+    int applyTo(int before, boolean isDirectory) {
+        if (OCTAL.matcher(text).matches()) {
+            return Integer.parseInt(text, 8);
+        }
+        int mode = before;
+        for (var clause = CLAUSE.matcher(text); clause.find(); ) {
+            int who = who(clause.group(1));
+            int bits = who & rights(clause.group(3), isDirectory || (mode & EXECUTE) != 0);
+            mode =
+                    switch (clause.group(2)) {
+                        case "+" -> mode | bits;
+                        case "-" -> mode & ~bits;
+                        default -> mode & ~(clause.group(1).isEmpty() ? who("a") : who) | bits;
+                    };
+        }
+        return mode;
+    }
+
+    private static int who(String letters) {
+        var all = letters.replace("a", "ugo");
+        return all.isEmpty()
+                ? UNMASKED
+                : bitsIf(all, "u", USER) | bitsIf(all, "g", GROUP) | bitsIf(all, "o", OTHERS);
+    }
+
+    private static int rights(String letters, boolean isExecutable) {
+        var all = isExecutable ? letters.replace('X', 'x') : letters;
+        return bitsIf(all, "r", READ) | bitsIf(all, "w", WRITE) | bitsIf(all, "x", EXECUTE);
+    }
+
+    private static int bitsIf(String letters, String letter, int bits) {
+        return letters.contains(letter) ? bits : 0;
+    }
+}

@@ -1,0 +1,77 @@
+package io.faultline.model.runtime.subprocess;
+
+import io.faultline.jdk.Launch.CommandResult;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The built-in commands that describe the host and its user. They agree with the JDK's answers.
+record HostCommands(String host) {
+
+    static final String USER = "user";
+
+    private static final String USER_ID = "1000";
+    private static final String PROCESSORS = "4";
+
+    private static final Map<String, String> CONFIGURATION =
+            Map.of(
+                    "PAGESIZE", "4096",
+                    "PAGE_SIZE", "4096",
+                    "CLK_TCK", "100",
+                    "LONG_BIT", "64",
+                    "_NPROCESSORS_CONF", PROCESSORS,
+                    "_NPROCESSORS_ONLN", PROCESSORS);
+
+    /// The options of `uname`, in the order of its output.
+    private static final String UNAME = "snrvmo";
+
+    /// Returns nothing for other commands and options.
+    Optional<CommandResult> run(String name, List<String> arguments) {
+        if (name.equals("true") || name.equals("false")) {
+            return Optional.of(new CommandResult("", "", name.equals("true") ? 0 : 1));
+        }
+        return Optional.ofNullable(line(name, arguments))
+                .map(line -> new CommandResult(line + "\n", "", 0));
+    }
+
+    private String line(String name, List<String> arguments) {
+        var parsed = CommandArguments.of(arguments);
+        boolean isOfUser = parsed.operands().stream().allMatch(USER::equals);
+        return switch (name) {
+            case "uname" -> parsed.operands().isEmpty() ? uname(parsed) : null;
+            case "id" -> isOfUser ? id(parsed) : null;
+            case "whoami", "groups" -> arguments.isEmpty() ? USER : null;
+            case "hostname" -> parsed.operands().isEmpty() && parsed.hasOnly("fs") ? host : null;
+            case "nproc" -> arguments.isEmpty() ? PROCESSORS : null;
+            case "getconf" -> CONFIGURATION.get(String.join(" ", arguments));
+            case "echo" -> parsed.flags().isEmpty() ? String.join(" ", arguments) : null;
+            default -> null;
+        };
+    }
+
+    private String uname(CommandArguments arguments) {
+        if (!arguments.hasOnly("a" + UNAME)) {
+            return null;
+        }
+        var architecture = System.getProperty("os.arch", "").replace("amd64", "x86_64");
+        var all = List.of("Linux", host, "6.12", "#1 SMP", architecture, "GNU/Linux");
+        var asked = new ArrayList<String>();
+        for (int i = 0; i < all.size(); i++) {
+            if (arguments.has('a') || arguments.has(UNAME.charAt(i))) {
+                asked.add(all.get(i));
+            }
+        }
+        return asked.isEmpty() ? all.getFirst() : String.join(" ", asked);
+    }
+
+    private static String id(CommandArguments arguments) {
+        return switch (arguments.flags()) {
+            case "" -> "uid=%1$s(%2$s) gid=%1$s(%2$s) groups=%1$s(%2$s)".formatted(USER_ID, USER);
+            case "u", "g", "G" -> USER_ID;
+            case "un", "gn", "Gn", "nu", "ng", "nG" -> USER;
+            default -> null;
+        };
+    }
+}

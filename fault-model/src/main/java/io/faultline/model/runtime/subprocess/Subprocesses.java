@@ -1,0 +1,93 @@
+package io.faultline.model.runtime.subprocess;
+
+import io.faultline.jdk.GuestJvm;
+import io.faultline.jdk.Launch.CommandResult;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.SubprocessExited;
+import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs the subprocesses of one host, on the thread that starts them, and observes each.
+///
+/// A command has the scenario's fixed result, or else is built in, or else is not found. A built-in
+/// command with an option that is not simulated counts as not found, so no program gets a wrong
+/// answer unnoticed.
+public final class Subprocesses {
+
+    private static final int NOT_FOUND = 127;
+
+    private final Map<String, CommandResult> fixed;
+    private final HostCommands hostCommands;
+
+    /// @param fixed results by the first words of a command line
+    public Subprocesses(String host, Map<String, CommandResult> fixed) {
+        this.fixed = fixed;
+        this.hostCommands = new HostCommands(host);
+    }
+
+    /// Returns the result of a command, or nothing if it is not found.
+    public Optional<CommandResult> run(List<String> command, Path directory) {
+        var result = find(command, directory);
+        var line = String.join(" ", command);
+        observe(
+                result.isPresent()
+                        ? new SubprocessExited(line, result.get().exitCode())
+                        : new SubprocessNotFound(line));
+        return result;
+    }
+
+    private Optional<CommandResult> find(List<String> command, Path directory) {
+        var name = command.getFirst().substring(command.getFirst().lastIndexOf('/') + 1);
+        var arguments = command.subList(1, command.size());
+        return fixed(command.getFirst(), arguments)
+                .or(() -> fixed(name, arguments))
+                .or(() -> builtIn(name, arguments, directory));
+    }
+
+    /// The result for the longest beginning of the command line that ends with a word.
+    private Optional<CommandResult> fixed(String name, List<String> arguments) {
+        var line = (name + " " + String.join(" ", arguments)).stripTrailing() + " ";
+        for (int end = line.length() - 1; end > 0; end = line.lastIndexOf(' ', end - 1)) {
+            var result = fixed.get(line.substring(0, end));
+            if (result != null) {
+                return Optional.of(result);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<CommandResult> builtIn(String name, List<String> arguments, Path directory) {
+        return switch (name) {
+            case "env" -> arguments.isEmpty() ? Optional.empty() : find(arguments, directory);
+            case "sh", "bash" ->
+                    arguments.size() == 2 && arguments.getFirst().equals("-c")
+                            ? ShellScript.parse(arguments.getLast())
+                                    .map(script -> script.run(it -> inShell(it, directory)))
+                            : Optional.empty();
+            case "chmod", "df", "du", "ls" -> new FileCommands(directory).run(name, arguments);
+            default -> hostCommands.run(name, arguments);
+        };
+    }
+
+    private CommandResult inShell(List<String> command, Path directory) {
+        var result = find(command, directory);
+        if (result.isEmpty()) {
+            observe(new SubprocessNotFound(String.join(" ", command)));
+        }
+        return result.orElse(
+                new CommandResult("", "sh: " + command.getFirst() + ": not found\n", NOT_FOUND));
+    }
+
+    private static void observe(ProgramObserved what) {
+        GuestJvm.here()
+                .outside(() -> {
+                    Kronos.observe(what);
+                    return null;
+                });
+    }
+}

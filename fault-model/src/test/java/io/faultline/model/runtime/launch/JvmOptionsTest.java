@@ -1,0 +1,102 @@
+package io.faultline.model.runtime.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.faultline.jdk.Launch.PackageAccess;
+import io.faultline.model.runtime.launch.JvmOptions.Ignored;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
+
+/// Every JVM option is applied, ignored with a reason, or refused with a remedy.
+class JvmOptionsTest {
+
+    private static JvmOptions parse(String... words) {
+        return JvmOptions.parse(List.of(words), false);
+    }
+
+    @Test
+    void theValueOfAModuleOptionMayFollowAnEqualsSignASpaceOrTheNextItem() {
+        var options =
+                parse(
+                        "--add-opens=java.base/java.nio=ALL-UNNAMED",
+                        "--add-opens java.base/java.io=ALL-UNNAMED",
+                        "--add-exports",
+                        "java.base/sun.nio.ch=other,ALL-UNNAMED");
+        assertThat(options.packages())
+                .containsExactly(
+                        new PackageAccess("java.base", "java.nio", true),
+                        new PackageAccess("java.base", "java.io", true),
+                        new PackageAccess("java.base", "sun.nio.ch", false));
+        assertThat(options.ignored()).isEmpty();
+    }
+
+    @Test
+    void theLastValueOfAPropertyCounts() {
+        assertThat(parse("-Da=1", "-Db", "-Da=x=y -z").properties())
+                .isEqualTo(Map.of("a", "x=y -z", "b", ""));
+    }
+
+    @Test
+    void aVariableIsSplitAtWhiteSpaceOutsideOfQuotes() {
+        assertThat(JvmOptions.split(" -Da='x \"y' \n\"-Db=it's\"  -ea"))
+                .containsExactly("-Da=x \"y", "-Db=it's", "-ea");
+        assertThatIllegalArgumentException().isThrownBy(() -> JvmOptions.split("-Da='x"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Main, false",
+        "com.acme.Shop, true",
+        "com.acme.cart.Cart$Item, true",
+        "com.acme.db.Table, false",
+        "com.acme.db.Index$Node, true",
+        "com.acmeinc.Shop, false"
+    })
+    void theMostSpecificAssertionOptionDecides(String name, boolean isEnabled) {
+        var options = parse("-ea:com.acme.db.Index", "-da:com.acme.db...", "-ea:com.acme...");
+        assertThat(options.assertions().enables(name)).isEqualTo(isEnabled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx2g, share one JVM",
+        "-XX:+UseZGC, share one JVM",
+        "-Xlog:gc*, share one JVM",
+        "-Dcom.sun.management.jmxremote.port=9010, JMX agent",
+        "--add-opens=java.base/java.noi=ALL-UNNAMED, no such package",
+        "--add-opens=java.base/java.nio=io.netty.common, must be ALL-UNNAMED"
+    })
+    void anOptionWithoutEffectHasAReason(String option, String reason) {
+        assertThat(parse(option).ignored())
+                .singleElement()
+                .returns(option, Ignored::option)
+                .satisfies(it -> assertThat(it.reason()).contains(reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-cp, use the setting classPath",
+        "--module-path=mods, jars in classPath",
+        "-agentlib:jdwp=transport=dt_socket, replay --debug",
+        "-agentpath:/lib/profiler.so, remove it",
+        "@options.txt, list the options of the file",
+        "--add-modules=jdk.incubator.vector, default modules",
+        "--add-opens=java.base/java.nio, as in --add-opens=java.base/java.nio=ALL-UNNAMED",
+        "--add-opens, must have a value",
+        "-Xmx1g -Da=b, each item must be one JVM option",
+        "-D=1, -Dname=value",
+        "--add-open=java.base/java.nio=ALL-UNNAMED, or use --add-opens",
+        "server.cfg, belong in arguments"
+    })
+    void anUnsupportedOptionIsRefusedWithARemedy(String option, String remedy) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parse(option))
+                .withMessageContaining(remedy);
+    }
+}

@@ -1,0 +1,78 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Changed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Names the setting that a program lacks, when its exceptions show that it lacks one.
+final class LaunchHints {
+
+    /// In the messages of `InaccessibleObjectException`, `IllegalAccessError` and
+    /// `IllegalAccessException`.
+    private static final Pattern CLOSED_PACKAGE =
+            Pattern.compile(
+                    "module ([\\w.]+) does not (\"opens|\"exports|export|open) ([\\w.]+)\"? to"
+                            + " unnamed module");
+
+    private LaunchHints() {}
+
+    static void addTo(List<Judgement> judgements, Trace trace) {
+        closedPackage(judgements, trace).ifPresent(hint -> add(judgements, "JVM options", hint));
+    }
+
+    /// Libraries probe for access and log the refusal, so printed lines count only for a program
+    /// that failed to start.
+    private static Optional<String> closedPackage(List<Judgement> judgements, Trace trace) {
+        var failed =
+                judgements.stream()
+                        .filter(it -> it.name().equals(FalseStart.NAME))
+                        .map(it -> trace.get(it.witness().orElseThrow()).actor())
+                        .collect(Collectors.toSet());
+        if (failed.isEmpty() && !trace.has(UncaughtException.class)) {
+            return Optional.empty();
+        }
+        String hint = null;
+        for (var entry : trace.only(Printed.class, UncaughtException.class)) {
+            var text =
+                    switch (entry.what()) {
+                        case UncaughtException(_, var exception, var stack) -> exception + stack;
+                        case Printed(var line, _) when failed.contains(entry.actor()) -> line;
+                        default -> "";
+                    };
+            var closed = CLOSED_PACKAGE.matcher(text);
+            if (text.contains("unnamed module") && closed.find()) {
+                hint =
+                        "%s needs jvmOptions: [--add-%s=%s/%s=ALL-UNNAMED]"
+                                .formatted(
+                                        entry.actor(),
+                                        closed.group(2).contains("open") ? "opens" : "exports",
+                                        closed.group(1),
+                                        closed.group(3));
+            }
+        }
+        return Optional.ofNullable(hint);
+    }
+
+    /// Appends a hint to the first check that does not hold, or else adds it as a note.
+    static void add(List<Judgement> judgements, String name, String hint) {
+        IntStream.range(0, judgements.size())
+                .filter(i -> judgements.get(i).answer() != Answer.HELD)
+                .findFirst()
+                .ifPresentOrElse(
+                        i -> judgements.set(i, withHint(judgements.get(i), hint)),
+                        () -> judgements.add(LaunchNotes.note(name, hint)));
+    }
+
+    private static Judgement withHint(Judgement judgement, String hint) {
+        return Changed.in(judgement, "finding", judgement.finding() + " — " + hint);
+    }
+}

@@ -1,0 +1,107 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.runtime.launch.JvmOptions;
+import io.faultline.model.runtime.launch.JvmOptions.Ignored;
+import io.faultline.report.text.Printable;
+import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks the JVM options of one scenario where they are written, and remarks on the ignored ones.
+public final class JvmOptionSettings {
+
+    private static final String KEY = "jvmOptions";
+    private static final String ENVIRONMENT = "environment";
+
+    private final Inputs inputs;
+    private final Set<Ignored> ignored = new LinkedHashSet<>();
+
+    JvmOptionSettings(Inputs inputs) {
+        this.inputs = inputs;
+    }
+
+    /// Checks the options of a program, or those that all programs share.
+    void check(Mapping settings) {
+        settings.get(KEY).ifPresent(this::checkList);
+        if (settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment) {
+            Stream.concat(
+                            ProgramLaunch.LEADING_VARIABLES.stream(),
+                            Stream.of(ProgramLaunch.TRAILING_VARIABLE))
+                    .flatMap(name -> environment.get(name).stream())
+                    .forEach(this::checkVariable);
+        }
+    }
+
+    private void checkList(Yaml list) {
+        var items = list instanceof Sequence sequence ? sequence.items() : List.of(list);
+        var words = new ArrayList<String>();
+        for (int i = 0; i < items.size(); i++) {
+            if (items.get(i) instanceof Scalar(var place, var text, var type)
+                    && type != Yaml.Type.REFUSED
+                    && type != Yaml.Type.NULL) {
+                words.add(text);
+                if (i + 1 == items.size() || !JvmOptions.needsValue(text)) {
+                    parse(place, words);
+                    words.clear();
+                }
+            }
+        }
+    }
+
+    private void checkVariable(Yaml value) {
+        if (value instanceof Scalar(var place, var text, var type)
+                && type != Yaml.Type.REFUSED
+                && type != Yaml.Type.NULL) {
+            try {
+                parse(place, JvmOptions.split(text));
+            } catch (IllegalArgumentException e) {
+                inputs.problems().add(place, e.getMessage());
+            }
+        }
+    }
+
+    private void parse(Place place, List<String> words) {
+        try {
+            ignored.addAll(JvmOptions.parse(words, false).ignored());
+        } catch (IllegalArgumentException e) {
+            inputs.problems().add(place, e.getMessage());
+        }
+    }
+
+    /// Tells the user which of the checked options have no effect.
+    void remark() {
+        if (!ignored.isEmpty()) {
+            inputs.remarks()
+                    .accept(
+                            Printable.of(
+                                    "JVM options without effect: "
+                                            + describe(List.copyOf(ignored))));
+        }
+    }
+
+    /// Lists ignored options, grouped by their reason.
+    public static String describe(List<Ignored> ignored) {
+        return ignored.stream()
+                .distinct()
+                .collect(
+                        Collectors.groupingBy(
+                                Ignored::reason,
+                                LinkedHashMap::new,
+                                Collectors.mapping(Ignored::option, Collectors.joining(" "))))
+                .entrySet()
+                .stream()
+                .map(it -> it.getValue() + " (" + it.getKey() + ")")
+                .collect(Collectors.joining("; "));
+    }
+}
