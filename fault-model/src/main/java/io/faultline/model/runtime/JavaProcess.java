@@ -67,6 +67,12 @@ class JavaProcess extends Guest implements Upgradable {
                 nanos - Kronos.currentTime(), Turn.SAMPLING.ofNobody(), () -> this.checkWaits());
     }
 
+    /// What the clocks show when the run begins, in nanoseconds since 1970.
+    @NonEvent
+    long startDate() {
+        return startDate.epochNanos();
+    }
+
     private long untilFirstStart() {
         return Math.max(0, command.starts().toNanos() - Kronos.currentTime());
     }
