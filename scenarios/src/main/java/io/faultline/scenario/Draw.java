@@ -161,6 +161,9 @@ final class Draw {
         if (isForAll && component.name().equals("messages")) {
             return absent.orElseThrow();
         }
+        if (component.name().equals("port")) {
+            return absent.orElseThrow(); // A random port would match no connection.
+        }
         if (programs.isPresent() && owner == MajoritiesRing.class) {
             return Selector.of(nodes());
         }

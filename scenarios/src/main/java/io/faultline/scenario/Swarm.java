@@ -16,6 +16,7 @@ import io.faultline.model.fault.Isolation;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.LyingVotes;
 import io.faultline.model.fault.Pause;
+import io.faultline.model.fault.ProgramFault;
 import io.faultline.model.fault.RackOutage;
 import io.faultline.model.fault.RackSplit;
 import io.faultline.model.fault.RegionOutage;
@@ -58,10 +59,10 @@ public record Swarm(
                 Probability strength,
         @Setting(
                         "the kinds of faults to generate; default: all but kill, disk-full,"
-                            + " cover-up, lying-votes and the outages of racks, zones and regions;"
-                            + " with clients, crashes, kills, stops, pauses, slowness, clock skew"
-                            + " and network faults. Kinds that cannot affect a scenario's programs"
-                            + " are skipped")
+                            + " cover-up, lying-votes, the outages of racks, zones and regions, and"
+                            + " the faults of DNS, addresses and single connections; with clients,"
+                            + " crashes, kills, stops, pauses, slowness, clock skew and network"
+                            + " faults. Kinds that cannot affect a scenario's programs are skipped")
                 List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
         @Setting(
@@ -142,14 +143,18 @@ public record Swarm(
         }
     }
 
-    /// The kinds of faults that may be drawn.
+    /// The kinds of faults that may be drawn. A [ProgramFault] must be named in `kinds`.
     public List<String> permitted() {
         return permitted(kinds, without);
     }
 
     private static List<String> permitted(List<String> kinds, List<String> without) {
-        return Names.kinds(Fault.class).keySet().stream()
-                .filter(kind -> kinds.isEmpty() || kinds.contains(kind))
+        var types = Names.kinds(Fault.class);
+        return types.keySet().stream()
+                .filter(kind ->
+                        kinds.isEmpty()
+                                ? !ProgramFault.class.isAssignableFrom(types.get(kind))
+                                : kinds.contains(kind))
                 .filter(kind -> !without.contains(kind))
                 .toList();
     }

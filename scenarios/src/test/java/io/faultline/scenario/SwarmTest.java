@@ -7,6 +7,7 @@ import io.faultline.kernel.random.RandomStreams;
 import io.faultline.model.Kind;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.ProgramFault;
 import io.faultline.scenario.format.Names;
 
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,11 @@ class SwarmTest {
     /// Those that are drawn if nothing else is said: no lies, which few systems are made for, and
     /// no place without power.
     private static List<String> usual() {
-        return kinds().stream().filter(kind -> !RARE.contains(kind)).toList();
+        return kinds().stream()
+                .filter(kind -> !RARE.contains(kind))
+                .filter(kind ->
+                        !ProgramFault.class.isAssignableFrom(Names.kinds(Fault.class).get(kind)))
+                .toList();
     }
 
     @ParameterizedTest
