@@ -50,6 +50,7 @@ import io.faultline.scenario.judge.BadEnd;
 import io.faultline.scenario.judge.FalseStart;
 import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.IneffectiveFaults;
+import io.faultline.scenario.judge.LaunchNotes;
 import io.faultline.scenario.judge.ProgramJudge;
 import io.faultline.scenario.judge.SubstituteChecks;
 import io.faultline.scenario.judge.Unnoticed;
@@ -301,6 +302,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 judgements.replaceAll(judgement ->
                         decided.contains(judgement.name()) ? judgement : start.excuse(judgement)));
         SubstituteChecks.apply(trace, judgements);
+        scenario.programs().ifPresent(it -> new LaunchNotes(it, trace).addTo(judgements));
         completion(outcome, failed, judgements);
         if (!isComplete(outcome)) {
             decided.addAll(failed);
