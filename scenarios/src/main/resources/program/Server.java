@@ -3,6 +3,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ class Server {
     };
 
     public static void main(String... args) throws IOException {
+        dropIncompleteLine();
         try (var port = new ServerSocket(7070)) {
             while (true) {
                 try (var client = port.accept();
@@ -37,6 +39,14 @@ class Server {
                     System.err.println(e); // The client disconnected.
                 }
             }
+        }
+    }
+
+    /// A power failure during a write can leave part of a line, or zeros in its place.
+    private static void dropIncompleteLine() throws IOException {
+        try (var file = FileChannel.open(FILE, APPEND)) {
+            var intact = Files.readString(FILE).split("\0", 2)[0];
+            file.truncate(intact.substring(0, intact.lastIndexOf('\n') + 1).getBytes(UTF_8).length);
         }
     }
 }

@@ -3,8 +3,11 @@ package java.io;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.Folder;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Platform;
 
+import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
+import sun.nio.fs.EntryCalls;
 import sun.nio.fs.FolderWatch;
 
 import java.nio.file.Files;
@@ -44,12 +47,12 @@ public final class FileNames {
     public static boolean createFileExclusively0(UnixFileSystem system, String path)
             throws IOException {
         var folder = folder();
-        if (folder == null) {
+        if (folder == null || path.isEmpty()) {
             return system.createFileExclusively0(path);
         }
         var entry = folder.entry(path);
         if (folder.isOwn(entry)) {
-            return system.createFileExclusively0(entry);
+            return EntryCalls.create(entry, () -> system.createFileExclusively0(entry));
         }
         if (new File(path).exists()) {
             return false;
@@ -75,7 +78,10 @@ public final class FileNames {
             return system.delete(file);
         }
         var entry = entry(file);
-        return !isForeign(entry) && ((UnixFileSystem) system).delete0(entry);
+        return !isForeign(entry)
+                && !folder().seen(entry.getPath()).equals("/")
+                && EntryCalls.delete(
+                        entry.getPath(), () -> ((UnixFileSystem) system).delete0(entry));
     }
 
     @InPlaceOf(FileSystem.class)
@@ -84,7 +90,10 @@ public final class FileNames {
             return system.createDirectory(file);
         }
         var entry = entry(file);
-        return !isForeign(entry) && ((UnixFileSystem) system).createDirectory0(entry);
+        return !isForeign(entry)
+                && !EntryCalls.lacksRoomForDirectory(entry.getPath())
+                && EntryCalls.create(
+                        entry.getPath(), () -> ((UnixFileSystem) system).createDirectory0(entry));
     }
 
     @InPlaceOf(FileSystem.class)
@@ -96,23 +105,40 @@ public final class FileNames {
         var target = entry(to);
         return !isForeign(source)
                 && !isForeign(target)
-                && ((UnixFileSystem) system).rename0(source, target);
+                && EntryCalls.rename(
+                        source.getPath(),
+                        target.getPath(),
+                        () -> ((UnixFileSystem) system).rename0(source, target));
+    }
+
+    /// Deletes the files that the calling program has registered with [File#deleteOnExit].
+    public static void deleteOnExit() {
+        DeleteOnExitHook.runHooks();
+    }
+
+    /// Tells watch services if a call has changed the attributes of a file.
+    private static boolean modified(File real, boolean hasSucceeded) {
+        if (hasSucceeded) {
+            OwnDisk.modified(real.getPath());
+        }
+        return hasSucceeded;
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setLastModifiedTime0(UnixFileSystem system, File file, long time) {
-        return !isForeign(file) && system.setLastModifiedTime0(file, time);
+        return !isForeign(file) && modified(file, system.setLastModifiedTime0(file, time));
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setReadOnly0(UnixFileSystem system, File file) {
-        return !isForeign(file) && system.setReadOnly0(file);
+        return !isForeign(file) && modified(file, system.setReadOnly0(file));
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setPermission0(
             UnixFileSystem system, File file, int access, boolean isGiven, boolean isForOwner) {
-        return !isForeign(file) && system.setPermission0(file, access, isGiven, isForOwner);
+        return !isForeign(file)
+                && modified(file, system.setPermission0(file, access, isGiven, isForOwner));
     }
 
     /// As in the JDK, the longest beginning that exists is resolved, and the rest is normalized.
@@ -170,19 +196,23 @@ public final class FileNames {
 
     @InPlaceOf(UnixFileSystem.class)
     public static long getSpace0(UnixFileSystem system, File file, int kind) {
-        return folder() == null ? system.getSpace0(file, kind) : SPACE;
+        if (folder() == null) {
+            return system.getSpace0(file, kind);
+        }
+        return kind == FileSystem.SPACE_TOTAL || OwnDisk.hasRoom() ? SPACE : 0;
     }
 
     @InPlaceOf(FileInputStream.class)
     public static void open0(FileInputStream stream, String name) throws FileNotFoundException {
         var folder = folder();
-        if (folder == null) {
+        if (folder == null || name.isEmpty()) {
             stream.open0(name);
             return;
         }
         var real = StandardInput.isOne(name) ? "/dev/null" : folder.real(name);
         try {
             stream.open0(real);
+            Devices.opened(stream.fd, real);
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
         }
@@ -192,29 +222,61 @@ public final class FileNames {
     public static void open0(FileOutputStream stream, String name, boolean append)
             throws FileNotFoundException {
         var folder = folder();
-        if (folder == null) {
+        if (folder == null || name.isEmpty()) {
             stream.open0(name, append);
             return;
         }
-        var real = StandardOutputs.isOne(name) ? "/dev/null" : folder.real(name);
+        var disk = OwnDisk.here();
+        boolean isDiscarded =
+                disk == null ? StandardOutputs.isOne(name) : name.equals(Platform.SDK_DEVICE);
+        var real = isDiscarded ? Folder.NULL_DEVICE : folder.real(name);
         refuse(folder, real, name);
         try {
-            var disk = OwnDisk.here();
-            if (disk != null && !append) {
-                disk.empties(real);
+            if (disk == null || append) {
+                EntryCalls.create(
+                        real,
+                        () -> {
+                            stream.open0(real, append);
+                            return true;
+                        });
+                opened(stream.fd, real, false);
+            } else {
+                openEmptied(stream, real, disk);
             }
-            stream.open0(real, append);
-            opened(stream.fd, false);
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
         }
+    }
+
+    /// The disk must see the old content, so a first descriptor creates or empties the file.
+    private static void openEmptied(FileOutputStream stream, String real, OwnDisk disk)
+            throws FileNotFoundException {
+        disk.beforeEmptying(real);
+        EntryCalls.create(
+                real,
+                () -> {
+                    stream.open0(real, true);
+                    return true;
+                });
+        try {
+            try {
+                disk.opened(stream.fd, false);
+                disk.empty(stream.fd);
+            } finally {
+                stream.fd.close0();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        stream.open0(real, false);
+        opened(stream.fd, real, false);
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static void open0(RandomAccessFile file, String name, int mode)
             throws FileNotFoundException {
         var folder = folder();
-        if (folder == null) {
+        if (folder == null || name.isEmpty()) {
             file.open0(name, mode);
             return;
         }
@@ -224,9 +286,20 @@ public final class FileNames {
             refuse(folder, real, name);
         }
         try {
-            file.open0(real, mode);
             if (isForWriting) {
-                opened(file.fd, (mode & (RandomAccessFile.O_SYNC | RandomAccessFile.O_DSYNC)) != 0);
+                EntryCalls.create(
+                        real,
+                        () -> {
+                            file.open0(real, mode);
+                            return true;
+                        });
+                opened(
+                        file.fd,
+                        real,
+                        (mode & (RandomAccessFile.O_SYNC | RandomAccessFile.O_DSYNC)) != 0);
+            } else {
+                file.open0(real, mode);
+                Devices.opened(file.fd, real);
             }
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
@@ -234,7 +307,8 @@ public final class FileNames {
     }
 
     /// A part of a service has files, such as its jars, and no disk.
-    private static void opened(FileDescriptor file, boolean isSynchronous) {
+    private static void opened(FileDescriptor file, String real, boolean isSynchronous) {
+        Devices.opened(file, real);
         var disk = OwnDisk.here();
         if (disk != null) {
             disk.opened(file, isSynchronous);

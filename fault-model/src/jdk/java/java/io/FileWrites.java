@@ -1,8 +1,8 @@
 package java.io;
 
-import io.faultline.jdk.Disk;
 import io.faultline.jdk.InPlaceOf;
 
+import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
 
 /// How `java.io` reads and changes files, and has them stored.
@@ -13,14 +13,14 @@ public final class FileWrites {
     @InPlaceOf(RandomAccessFile.class)
     public static int read0(RandomAccessFile file) throws IOException {
         OwnDisk.beforeReading(file.fd);
-        return file.read0();
+        return Devices.read(file.fd, file.read0());
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static int readBytes0(RandomAccessFile file, byte[] to, int from, int length)
             throws IOException {
         OwnDisk.beforeReading(file.fd);
-        return file.readBytes0(to, from, length);
+        return Devices.read(file.fd, to, from, file.readBytes0(to, from, length));
     }
 
     @InPlaceOf(RandomAccessFile.class)
@@ -32,6 +32,9 @@ public final class FileWrites {
                     file.write0(one);
                     return 1;
                 });
+        if (Devices.isOutput(file.fd)) {
+            Devices.print(file.fd, new byte[] {(byte) one}, 0, 1);
+        }
     }
 
     @InPlaceOf(RandomAccessFile.class)
@@ -44,14 +47,16 @@ public final class FileWrites {
                     file.writeBytes0(bytes, from, length);
                     return length;
                 });
+        if (Devices.isOutput(file.fd)) {
+            Devices.print(file.fd, bytes, from, length);
+        }
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static void setLength0(RandomAccessFile file, long length) throws IOException {
-        OwnDisk.change(
+        OwnDisk.resize(
                 file.fd,
                 length,
-                Disk.ALL,
                 () -> {
                     file.setLength0(length);
                     return 0;

@@ -2,6 +2,7 @@ package java.io;
 
 import io.faultline.jdk.InPlaceOf;
 
+import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
 
 /// What programs read by streams: of files what their disk lets them, and where their users would
@@ -27,7 +28,7 @@ public final class StandardInput {
             return -1;
         }
         OwnDisk.beforeReading(stream.fd);
-        return stream.read0();
+        return Devices.read(stream.fd, stream.read0());
     }
 
     @InPlaceOf(FileInputStream.class)
@@ -37,7 +38,7 @@ public final class StandardInput {
             return -1;
         }
         OwnDisk.beforeReading(stream.fd);
-        return stream.readBytes(to, from, length);
+        return Devices.read(stream.fd, to, from, stream.readBytes(to, from, length));
     }
 
     @InPlaceOf(FileInputStream.class)

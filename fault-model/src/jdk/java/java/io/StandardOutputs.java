@@ -4,6 +4,7 @@ import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.SimulatedJvm;
 
+import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
 
 import java.util.Arrays;
@@ -29,12 +30,14 @@ public final class StandardOutputs {
                 stream.path == null
                         ? stream.fd == FileDescriptor.out || stream.fd == FileDescriptor.err
                         : isOne(stream.path);
-        return isOne ? ProgramThreads.jvm() : null;
+        return isOne || Devices.isOutput(stream.fd) ? ProgramThreads.jvm() : null;
     }
 
     private static void print(SimulatedJvm writer, FileOutputStream stream, byte[] text) {
-        if (!Platform.SDK_DEVICE.equals(stream.path)) {
-            writer.print(text, stream.fd == FileDescriptor.err || ERR.equals(stream.path));
+        if (Devices.isOutput(stream.fd)) {
+            Devices.print(stream.fd, text, 0, text.length);
+        } else if (!Platform.SDK_DEVICE.equals(stream.path)) {
+            writer.print(text, ERR.equals(stream.path));
         }
     }
 

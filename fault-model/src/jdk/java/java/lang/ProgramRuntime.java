@@ -3,6 +3,7 @@ package java.lang;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Refusal;
 
+import java.io.FileNames;
 import java.util.concurrent.locks.LockSupport;
 
 /// What `Runtime` and the operating system say to a program, and how it ends.
@@ -69,6 +70,7 @@ public final class ProgramRuntime {
     /// Does what a program has asked for at its end.
     public static void runHooks() {
         ApplicationShutdownHooks.runHooks();
+        FileNames.deleteOnExit();
     }
 
     /// A class of the JDK that a program initialises may ask for something at the end of the JVM:

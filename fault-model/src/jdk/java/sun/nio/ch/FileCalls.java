@@ -1,6 +1,5 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Disk;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
 
@@ -19,24 +18,44 @@ public final class FileCalls {
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int read0(FileDescriptor file, long address, int length) throws IOException {
         OwnDisk.beforeReading(file);
-        return UnixFileDispatcherImpl.read0(file, address, length);
+        return Devices.read(file, address, UnixFileDispatcherImpl.read0(file, address, length));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int pread0(FileDescriptor file, long address, int length, long position)
             throws IOException {
         OwnDisk.beforeReading(file);
-        return UnixFileDispatcherImpl.pread0(file, address, length, position);
+        return Devices.read(
+                file, address, UnixFileDispatcherImpl.pread0(file, address, length, position));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static long readv0(FileDescriptor file, long vectors, int count) throws IOException {
         OwnDisk.beforeReading(file);
-        return UnixFileDispatcherImpl.readv0(file, vectors, count);
+        long read = UnixFileDispatcherImpl.readv0(file, vectors, count);
+        long rest = read;
+        for (int i = 0; rest > 0; i++) {
+            rest -=
+                    Devices.read(
+                            file, address(vectors, i), (int) Math.min(rest, length(vectors, i)));
+        }
+        return read;
+    }
+
+    /// The fields of an element in an array of `struct iovec`.
+    private static long address(long vectors, int index) {
+        return Unsafe.getUnsafe().getLong(vectors + 2L * index * Long.BYTES);
+    }
+
+    private static long length(long vectors, int index) {
+        return Unsafe.getUnsafe().getLong(vectors + (2L * index + 1) * Long.BYTES);
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int write0(FileDescriptor file, long address, int length) throws IOException {
+        if (Devices.isOutput(file)) {
+            return Devices.print(file, address, length);
+        }
         return (int)
                 OwnDisk.write(
                         file, length, () -> UnixFileDispatcherImpl.write0(file, address, length));
@@ -45,8 +64,11 @@ public final class FileCalls {
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int pwrite0(FileDescriptor file, long address, int length, long position)
             throws IOException {
+        if (Devices.isOutput(file)) {
+            return Devices.print(file, address, length);
+        }
         return (int)
-                OwnDisk.change(
+                OwnDisk.write(
                         file,
                         position,
                         length,
@@ -55,19 +77,23 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static long writev0(FileDescriptor file, long vectors, int count) throws IOException {
+        boolean isOutput = Devices.isOutput(file);
         long length = 0;
         for (int i = 0; i < count; i++) {
-            length += Unsafe.getUnsafe().getLong(vectors + (2L * i + 1) * Long.BYTES);
+            length += length(vectors, i);
+            if (isOutput) {
+                Devices.print(file, address(vectors, i), (int) length(vectors, i));
+            }
         }
-        return OwnDisk.write(
-                file, length, () -> UnixFileDispatcherImpl.writev0(file, vectors, count));
+        return isOutput
+                ? length
+                : OwnDisk.write(
+                        file, length, () -> UnixFileDispatcherImpl.writev0(file, vectors, count));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int truncate0(FileDescriptor file, long size) throws IOException {
-        return (int)
-                OwnDisk.change(
-                        file, size, Disk.ALL, () -> UnixFileDispatcherImpl.truncate0(file, size));
+        return (int) OwnDisk.resize(file, size, () -> UnixFileDispatcherImpl.truncate0(file, size));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)

@@ -1,19 +1,20 @@
 package sun.nio.ch;
 
 import io.faultline.jdk.Disk;
+import io.faultline.jdk.Disk.EntryCall;
+import io.faultline.jdk.Disk.Inode;
 import io.faultline.jdk.Errno;
 
 import jdk.internal.access.JavaIOFileDescriptorAccess;
 import jdk.internal.access.SharedSecrets;
 
 import sun.nio.fs.FileAttributes;
+import sun.nio.fs.FolderWatch;
+import sun.nio.fs.PathNames;
 
 import java.io.File;
 import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -26,13 +27,19 @@ public final class OwnDisk {
     private static final JavaIOFileDescriptorAccess DESCRIPTORS =
             SharedSecrets.getJavaIOFileDescriptorAccess();
 
+    /// Stands for the current position of a file.
+    private static final long CURRENT = Long.MIN_VALUE;
+
     private final Disk disk;
 
     /// The numbers of open files of which each write is stored before it ends.
     private final BitSet synchronous = new BitSet();
 
     /// The numbers of open files that are devices, and so not on the disk.
-    private final BitSet devices = new BitSet();
+    private final BitSet special = new BitSet();
+
+    private final Devices devices = new Devices();
+    private final FolderWatch.Watches watches = new FolderWatch.Watches();
 
     public OwnDisk(Disk disk) {
         this.disk = disk;
@@ -50,6 +57,19 @@ public final class OwnDisk {
         return jvm == null ? null : jvm.disk();
     }
 
+    Devices devices() {
+        return devices;
+    }
+
+    public FolderWatch.Watches watches() {
+        return watches;
+    }
+
+    static Inode inode(FileDescriptor file) throws IOException {
+        var key = FileKey.create(file);
+        return new Inode(key.st_dev, key.st_ino);
+    }
+
     private static String path(FileDescriptor file) {
         return "/proc/self/fd/" + DESCRIPTORS.get(file);
     }
@@ -62,50 +82,137 @@ public final class OwnDisk {
     public static void beforeReading(FileDescriptor file) throws IOException {
         var own = here();
         if (own != null && own.disk.isFailing()) {
-            var key = FileKey.create(file);
+            var key = inode(file);
             check(outside(() -> own.disk.read(key, path(file))));
         }
     }
 
-    /// Writes where a file stands, or at its end if that is how it was opened.
-    public static long write(FileDescriptor file, long length, Change write) throws IOException {
-        if (here() == null) {
-            return write.apply();
-        }
-        return change(
-                file,
-                DESCRIPTORS.getAppend(file)
-                        ? UnixFileDispatcherImpl.size0(file)
-                        : UnixFileDispatcherImpl.seek0(file, -1),
-                length,
-                write);
+    /// Whether the disk of the calling program has free space.
+    public static boolean hasRoom() {
+        var own = here();
+        return own == null || outside(own.disk::hasRoom);
     }
 
-    /// Changes a part of a file.
-    public static long change(FileDescriptor file, long from, long length, Change change)
+    /// The number of real links to a file that the calling program must not see.
+    public static int hiddenLinks(long device, long number) {
+        var own = here();
+        return own == null ? 0 : outside(() -> own.disk.hiddenLinks(new Inode(device, number)));
+    }
+
+    /// Lets a planned kill or crash fall before a file call.
+    private void mayStall(String call, String path) {
+        if (outside(disk::isStallDue) && !isPinned()) {
+            store(resumed -> disk.stall(call, path, resumed));
+        }
+    }
+
+    /// Native code and static initialisers hold real locks, on which other threads would hang.
+    private static boolean isPinned() {
+        for (var frame : new Throwable().getStackTrace()) {
+            if (frame.isNativeMethod() || frame.getMethodName().equals("<clinit>")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// As [Disk#changeEntry], and possibly after a stall.
+    ///
+    /// @param call its name for the user
+    public EntryCall changeEntry(String call, String from, String to) {
+        var change = outside(() -> disk.changeEntry(from, to));
+        if (change == null || !outside(disk::isStallDue) || isPinned()) {
+            return change;
+        }
+        end(change, false);
+        store(resumed -> disk.stall(call, from == null ? to : from, resumed));
+        return outside(() -> disk.changeEntry(from, to));
+    }
+
+    public void end(EntryCall change, boolean hasSucceeded) {
+        outside(() -> {
+            change.end(hasSucceeded);
+            return null;
+        });
+    }
+
+    /// Writes where a file stands, or at its end if that is how it was opened.
+    public static long write(FileDescriptor file, long length, Change write) throws IOException {
+        return write(file, CURRENT, length, write);
+    }
+
+    /// Writes at a position, which Linux ignores if the file was opened for appending.
+    public static long write(FileDescriptor file, long position, long length, Change write)
             throws IOException {
         var own = here();
         if (own == null || own.isDevice(file)) {
-            return change.apply();
+            return write.apply();
         }
-        var key = FileKey.create(file);
-        check(outside(() -> own.disk.change(key, path(file), from, length)));
-        long result = change.apply();
-        outside(() -> {
-            own.disk.changed(key, from, length);
-            return null;
-        });
-        FileAttributes.written(DESCRIPTORS.get(file));
+        own.mayStall("write", path(file));
+        long from =
+                DESCRIPTORS.getAppend(file)
+                        ? UnixFileDispatcherImpl.size0(file)
+                        : position == CURRENT ? UnixFileDispatcherImpl.seek0(file, -1) : position;
+        var inode = inode(file);
+        long result = own.change(file, inode, from, length, write);
         if (own.synchronous.get(DESCRIPTORS.get(file))) {
-            check(own.store(stored -> own.disk.force(key, stored)));
+            check(own.store(stored -> own.disk.force(inode, path(file), from, length, stored)));
         }
         return result;
     }
 
-    /// Removes all that is in a file.
-    public static void empty(FileDescriptor file) throws IOException {
-        if (UnixFileDispatcherImpl.size0(file) > 0) {
-            change(file, 0, Disk.ALL, () -> UnixFileDispatcherImpl.truncate0(file, 0));
+    /// Sets the length of a file.
+    public static long resize(FileDescriptor file, long size, Change resize) throws IOException {
+        var own = here();
+        if (own == null || own.isDevice(file)) {
+            return resize.apply();
+        }
+        own.mayStall("resize", path(file));
+        return own.change(file, inode(file), size, Disk.ALL, resize);
+    }
+
+    private long change(FileDescriptor file, Inode inode, long from, long length, Change change)
+            throws IOException {
+        check(outside(() -> disk.change(inode, path(file), from, length)));
+        long result = change.apply();
+        outside(() -> {
+            disk.changed(inode);
+            return null;
+        });
+        FileAttributes.written(DESCRIPTORS.get(file));
+        modified(DESCRIPTORS.get(file));
+        return result;
+    }
+
+    /// Tells the watch services of the calling program that a file has changed.
+    public static void modified(String real) {
+        var own = here();
+        if (own != null) {
+            own.watches.modified(real);
+        }
+    }
+
+    /// The same for an open file.
+    public static void modified(int file) {
+        var own = here();
+        if (own != null && !own.watches.isEmpty()) {
+            PathNames.linkedPath(file).ifPresent(own.watches::modified);
+        }
+    }
+
+    /// Removes all that is in a file that has just been opened.
+    public void empty(FileDescriptor file) throws IOException {
+        if (!isDevice(file) && UnixFileDispatcherImpl.size0(file) > 0) {
+            change(file, inode(file), 0, Disk.ALL, () -> UnixFileDispatcherImpl.truncate0(file, 0));
+        }
+    }
+
+    /// A file is about to be opened and emptied.
+    ///
+    /// @param real its path
+    public void beforeEmptying(String real) {
+        if (outside(() -> new File(real).length()) > 0) {
+            mayStall("truncation", real);
         }
     }
 
@@ -114,49 +221,30 @@ public final class OwnDisk {
     /// @param isSynchronous whether each write is stored before it ends
     public void opened(FileDescriptor file, boolean isSynchronous) {
         synchronous.set(DESCRIPTORS.get(file), isSynchronous);
-        devices.set(DESCRIPTORS.get(file), !FileAttributes.opened(DESCRIPTORS.get(file)));
+        special.set(DESCRIPTORS.get(file), !FileAttributes.opened(DESCRIPTORS.get(file)));
     }
 
     private boolean isDevice(FileDescriptor file) {
-        return file.valid() && devices.get(DESCRIPTORS.get(file));
-    }
-
-    /// A file is about to be opened and emptied, if there is one.
-    ///
-    /// @param path its real name
-    public void empties(String path) {
-        outside(() -> {
-            try (var old = new FileInputStream(path)) {
-                if (new File(path).canWrite()) {
-                    var key = FileKey.create(old.getFD());
-                    disk.change(key, path, 0, Disk.ALL);
-                    disk.changed(key, 0, Disk.ALL);
-                }
-            } catch (FileNotFoundException e) {
-                // There is nothing to remove.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            return null;
-        });
+        return file.valid() && special.get(DESCRIPTORS.get(file));
     }
 
     /// Has a file stored, and waits for that.
     ///
     /// @return 0, or a number of [Errno] with a minus before it
     public int force(FileDescriptor file) throws IOException {
-        var key = FileKey.create(file);
-        return store(stored -> disk.force(key, stored));
+        mayStall("fsync", path(file));
+        var key = inode(file);
+        return store(stored -> disk.force(key, path(file), 0, Disk.ALL, stored));
     }
 
     /// Has the part of a file stored that is in memory, and waits for that.
-    public void forceMemory(long address) throws IOException {
-        check(store(stored -> disk.force(address, stored)));
+    public void forceMemory(long address, long length) throws IOException {
+        check(store(stored -> disk.force(address, length, stored)));
     }
 
     void map(FileDescriptor file, long from, long length, long address, boolean writes)
             throws IOException {
-        var key = FileKey.create(file);
+        var key = inode(file);
         outside(() -> {
             disk.reuse(address, length);
             if (writes) {

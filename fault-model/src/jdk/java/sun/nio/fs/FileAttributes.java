@@ -4,6 +4,8 @@ import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.SimulatedJvm;
 
+import sun.nio.ch.OwnDisk;
+
 import java.util.List;
 
 /// What programs are told of their files and of the disk these are on: times by the clock of the
@@ -50,6 +52,9 @@ public final class FileAttributes {
         var real = followsLinks ? jvm.folder().real(name) : jvm.folder().entry(name);
         if (attributes.isSymbolicLink()) {
             attributes.st_size = PathNames.readlink(path).length;
+        }
+        if (!attributes.isDirectory() && attributes.st_nlink > 1) {
+            attributes.st_nlink -= OwnDisk.hiddenLinks(attributes.st_dev, attributes.st_ino);
         }
         if (real.equals(name) || !jvm.folder().isOwn(real)) { // It is one of the real machine.
             setTime(attributes, Platform.BEGINNING);
@@ -120,8 +125,8 @@ public final class FileAttributes {
         if (jvm() != null) {
             attributes.f_frsize = BLOCK;
             attributes.f_blocks = BLOCKS;
-            attributes.f_bfree = BLOCKS;
-            attributes.f_bavail = BLOCKS;
+            attributes.f_bfree = OwnDisk.hasRoom() ? BLOCKS : 0;
+            attributes.f_bavail = attributes.f_bfree;
         }
     }
 

@@ -2,6 +2,8 @@ package sun.nio.fs;
 
 import io.faultline.jdk.InPlaceOf;
 
+import sun.nio.ch.Devices;
+import sun.nio.ch.IOStatus;
 import sun.nio.ch.IOUtil;
 import sun.nio.ch.OwnDisk;
 
@@ -18,49 +20,82 @@ public final class FileOpenings {
         int exclusive = UnixConstants.O_NOFOLLOW | UnixConstants.O_EXCL;
         var resolved = PathNames.followedIf((flags & exclusive) == 0, path);
         var folder = PathNames.folder();
-        if (folder == null || (flags & (UnixConstants.O_WRONLY | UnixConstants.O_RDWR)) == 0) {
+        if (folder == null) {
             return UnixNativeDispatcher.open(resolved, flags, mode);
         }
-        if (!folder.isWritable(folder.entry(resolved.toString()))) {
+        var real = folder.entry(resolved.toString());
+        boolean writes = (flags & (UnixConstants.O_WRONLY | UnixConstants.O_RDWR)) != 0;
+        if (writes && !folder.isWritable(real)) {
             throw new UnixException(UnixConstants.EACCES);
         }
         var disk = OwnDisk.here();
-        if (disk == null) {
-            return UnixNativeDispatcher.open(resolved, flags, mode);
-        }
-        int file = UnixNativeDispatcher.open(resolved, flags & ~UnixConstants.O_TRUNC, mode);
-        disk.opened(
-                IOUtil.newFD(file), (flags & (UnixConstants.O_SYNC | UnixConstants.O_DSYNC)) != 0);
-        if ((flags & UnixConstants.O_TRUNC) != 0) {
-            try {
-                OwnDisk.empty(IOUtil.newFD(file));
-            } catch (IOException e) {
-                UnixNativeDispatcher.close(file);
-                throw new UnixException(e.getMessage());
-            }
-        }
+        int file =
+                writes && disk != null
+                        ? openForWriting(disk, resolved, real, flags, mode)
+                        : UnixNativeDispatcher.open(resolved, flags, mode);
+        Devices.opened(IOUtil.newFD(file), real);
         return file;
     }
 
-    @InPlaceOf(LinuxNativeDispatcher.class)
-    public static int directCopy0(int to, int from, long cancelled) throws UnixException {
-        write(to, from);
-        return LinuxNativeDispatcher.directCopy0(to, from, cancelled);
+    private static int openForWriting(OwnDisk disk, UnixPath path, String real, int flags, int mode)
+            throws UnixException {
+        boolean truncates = (flags & UnixConstants.O_TRUNC) != 0;
+        if (truncates) {
+            disk.beforeEmptying(real);
+        }
+        int[] file = {-1};
+        OwnPaths.SystemCall open =
+                () ->
+                        file[0] =
+                                UnixNativeDispatcher.open(
+                                        path, flags & ~UnixConstants.O_TRUNC, mode);
+        if ((flags & UnixConstants.O_CREAT) == 0) {
+            open.make();
+        } else {
+            EntryCalls.create(real, open);
+        }
+        var descriptor = IOUtil.newFD(file[0]);
+        disk.opened(descriptor, (flags & (UnixConstants.O_SYNC | UnixConstants.O_DSYNC)) != 0);
+        if (truncates) {
+            try {
+                disk.empty(descriptor);
+            } catch (IOException e) {
+                UnixNativeDispatcher.close(file[0]);
+                throw new UnixException(e.getMessage());
+            }
+        }
+        return file[0];
     }
 
+    /// For programs, the JDK falls back to [#bufferedCopy0].
+    @InPlaceOf(LinuxNativeDispatcher.class)
+    public static int directCopy0(int to, int from, long cancelled) throws UnixException {
+        return OwnDisk.here() == null
+                ? LinuxNativeDispatcher.directCopy0(to, from, cancelled)
+                : IOStatus.UNSUPPORTED_CASE;
+    }
+
+    /// A new file receives the content of another, in one write.
     @InPlaceOf(UnixFileSystem.class)
     public static void bufferedCopy0(int to, int from, long buffer, int size, long cancelled)
             throws UnixException {
-        write(to, from);
-        UnixFileSystem.bufferedCopy0(to, from, buffer, size, cancelled);
-    }
-
-    /// A new file is about to receive the content of another.
-    private static void write(int file, int source) throws UnixException {
         try {
-            OwnDisk.change(IOUtil.newFD(file), 0, UnixFileAttributes.get(source).size(), () -> 0);
+            OwnDisk.write(
+                    IOUtil.newFD(to),
+                    0,
+                    UnixFileAttributes.get(from).size(),
+                    () -> {
+                        try {
+                            UnixFileSystem.bufferedCopy0(to, from, buffer, size, cancelled);
+                            return 0;
+                        } catch (UnixException e) {
+                            throw new IOException(e.errorString(), e);
+                        }
+                    });
         } catch (IOException e) {
-            throw new UnixException(e.getMessage());
+            throw e.getCause() instanceof UnixException cause
+                    ? cause
+                    : new UnixException(e.getMessage());
         }
     }
 }

@@ -1,34 +1,79 @@
 package sun.nio.fs;
 
+import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
+import static java.nio.file.StandardWatchEventKinds.OVERFLOW;
+
+import sun.nio.ch.OwnDisk;
+
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
+import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Objects;
 
-/// Tells a program what changes in its folders, which it looks at again and again.
+/// A program's watch service. Its file calls signal the events that inotify would.
 public final class FolderWatch extends AbstractWatchService {
 
-    private static final long PERIOD = 100;
+    private final List<Key> keys;
 
-    private final List<Key> keys = new ArrayList<>();
+    /// The keys of all watch services of one program. All paths are real ones.
+    public static final class Watches {
+
+        private final List<Key> keys = new ArrayList<>();
+
+        public boolean isEmpty() {
+            return keys.isEmpty();
+        }
+
+        /// The content or the attributes of a file have changed.
+        public void modified(String path) {
+            signal(ENTRY_MODIFY, path);
+        }
+
+        /// @param from null for a creation
+        /// @param to null for a deletion
+        void moved(String from, String to) {
+            if (from != null) {
+                signal(ENTRY_DELETE, from);
+            }
+            if (to != null) {
+                signal(ENTRY_CREATE, to);
+            }
+            for (var key : List.copyOf(keys)) {
+                if (key.real.equals(to == null ? from : to)) { // Its directory is gone.
+                    key.cancel();
+                    key.signal();
+                } else if (from != null && to != null && (key.real + "/").startsWith(from + "/")) {
+                    key.real = to + key.real.substring(from.length());
+                }
+            }
+        }
+
+        private void signal(WatchEvent.Kind<Path> kind, String path) {
+            int slash = path.lastIndexOf('/');
+            for (var key : List.copyOf(keys)) {
+                if (key.real.length() == slash
+                        && path.startsWith(key.real)
+                        && key.kinds.contains(kind)) {
+                    key.signalEvent(kind, Path.of(path.substring(slash + 1)));
+                }
+            }
+        }
+    }
 
     private FolderWatch() {
-        var thread = new ProgramThread(this::watch, "FolderWatch");
-        thread.setDaemon(true);
-        thread.start();
+        var disk = OwnDisk.here();
+        keys = (disk == null ? new Watches() : disk.watches()).keys;
     }
 
     /// One for a program.
@@ -36,88 +81,63 @@ public final class FolderWatch extends AbstractWatchService {
         return system instanceof LinuxFileSystem ? new FolderWatch() : system.newWatchService();
     }
 
-    private void watch() {
-        try {
-            while (isOpen()) {
-                Thread.sleep(PERIOD);
-                List.copyOf(keys).forEach(Key::look);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     @Override
-    WatchKey register(Path folder, WatchEvent.Kind<?>[] kinds, WatchEvent.Modifier... modifiers)
+    WatchKey register(Path folder, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers)
             throws IOException {
+        var kinds = checked(events, modifiers);
+        if (!isOpen()) {
+            throw new ClosedWatchServiceException();
+        }
+        if (!Files.readAttributes(folder, BasicFileAttributes.class).isDirectory()) {
+            throw new NotDirectoryException(folder.toString());
+        }
+        var real = PathNames.folder().real(folder.toString());
         for (var key : keys) {
-            if (key.watchable().equals(folder)) {
-                key.kinds = Set.of(kinds);
+            if (key.watcher() == this && key.real.equals(real)) {
+                key.kinds = kinds;
                 return key;
             }
         }
-        var key = new Key(folder, Set.of(kinds));
-        keys.add(key);
-        return key;
+        keys.add(new Key(folder, real, kinds));
+        return keys.getLast();
+    }
+
+    private static List<WatchEvent.Kind<?>> checked(
+            WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
+        var kinds = new ArrayList<WatchEvent.Kind<?>>();
+        for (var kind : List.of(events)) {
+            if (kind == ENTRY_CREATE || kind == ENTRY_MODIFY || kind == ENTRY_DELETE) {
+                kinds.add(kind);
+            } else if (kind != OVERFLOW) {
+                throw new UnsupportedOperationException(kind.name());
+            }
+        }
+        if (kinds.isEmpty()) {
+            throw new IllegalArgumentException("No events to register");
+        }
+        for (var modifier : modifiers) {
+            if (!ExtendedOptions.SENSITIVITY_HIGH.matches(Objects.requireNonNull(modifier))
+                    && !ExtendedOptions.SENSITIVITY_MEDIUM.matches(modifier)
+                    && !ExtendedOptions.SENSITIVITY_LOW.matches(modifier)) {
+                throw new UnsupportedOperationException("Modifier not supported");
+            }
+        }
+        return kinds;
     }
 
     @Override
     void implClose() {
-        keys.clear();
+        keys.removeIf(key -> key.watcher() == this);
     }
 
     private final class Key extends AbstractWatchKey {
-        private Set<WatchEvent.Kind<?>> kinds;
-        private SortedMap<Path, FileTime> files;
+        private String real;
+        private List<WatchEvent.Kind<?>> kinds;
 
-        Key(Path folder, Set<WatchEvent.Kind<?>> kinds) throws IOException {
+        Key(Path folder, String real, List<WatchEvent.Kind<?>> kinds) {
             super(folder, FolderWatch.this);
+            this.real = real;
             this.kinds = kinds;
-            this.files = times(folder);
-        }
-
-        private static SortedMap<Path, FileTime> times(Path folder) throws IOException {
-            var times = new TreeMap<Path, FileTime>();
-            try (var all = Files.newDirectoryStream(folder)) {
-                for (var file : all) {
-                    times.put(
-                            file.getFileName(),
-                            Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS));
-                }
-            } catch (DirectoryIteratorException e) {
-                throw e.getCause();
-            }
-            return times;
-        }
-
-        void look() {
-            Map<Path, FileTime> before = files;
-            try {
-                files = times(watchable());
-            } catch (IOException e) {
-                cancel(); // The folder is gone.
-                signal();
-                return;
-            }
-            for (var file : before.keySet()) {
-                if (!files.containsKey(file)) {
-                    tell(StandardWatchEventKinds.ENTRY_DELETE, file);
-                }
-            }
-            for (var file : files.entrySet()) {
-                var known = before.get(file.getKey());
-                if (known == null) {
-                    tell(StandardWatchEventKinds.ENTRY_CREATE, file.getKey());
-                } else if (!known.equals(file.getValue())) {
-                    tell(StandardWatchEventKinds.ENTRY_MODIFY, file.getKey());
-                }
-            }
-        }
-
-        private void tell(WatchEvent.Kind<Path> kind, Path file) {
-            if (kinds.contains(kind)) {
-                signalEvent(kind, file);
-            }
         }
 
         @Override

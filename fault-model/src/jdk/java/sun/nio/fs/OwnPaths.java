@@ -2,18 +2,54 @@ package sun.nio.fs;
 
 import io.faultline.jdk.InPlaceOf;
 
+import sun.nio.ch.OwnDisk;
+
 /// Refuses to change files that a program finds and that are not its own: the jars and folders of
 /// its class path are those of its user.
 public final class OwnPaths {
 
     private OwnPaths() {}
 
-    /// @throws UnixException if the program that calls may only read it
-    static void check(UnixPath path) throws UnixException {
+    /// A system call that fails by throwing.
+    @FunctionalInterface
+    interface SystemCall extends EntryCalls.Call<UnixException> {
+        void make() throws UnixException;
+
+        @Override
+        default boolean run() throws UnixException {
+            make();
+            return true;
+        }
+    }
+
+    /// @return the real path of the entry, if a program calls
+    /// @throws UnixException if the program may only read it
+    private static String check(UnixPath path) throws UnixException {
         var folder = PathNames.folder();
-        if (folder != null && !folder.isOwn(folder.entry(path.toString()))) {
+        if (folder == null) {
+            return null;
+        }
+        var real = folder.entry(path.toString());
+        if (!folder.isOwn(real)) {
             throw new UnixException(UnixConstants.EACCES);
         }
+        return real;
+    }
+
+    static void create(UnixPath path, SystemCall call) throws UnixException {
+        EntryCalls.create(check(path), call);
+    }
+
+    private static void delete(UnixPath path, SystemCall call) throws UnixException {
+        var real = check(path);
+        if (real != null && PathNames.folder().seen(real).equals("/")) {
+            throw new UnixException(UnixConstants.EACCES);
+        }
+        EntryCalls.delete(real, call);
+    }
+
+    private static void rename(UnixPath from, UnixPath to, SystemCall call) throws UnixException {
+        EntryCalls.rename(check(from), check(to), call);
     }
 
     /// The same for an open file: one that is open for reading still accepts new attributes.
@@ -31,39 +67,39 @@ public final class OwnPaths {
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void unlink(UnixPath path) throws UnixException {
-        check(path);
-        UnixNativeDispatcher.unlink(path);
+        delete(path, () -> UnixNativeDispatcher.unlink(path));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void rename(UnixPath from, UnixPath to) throws UnixException {
-        check(from);
-        check(to);
-        UnixNativeDispatcher.rename(from, to);
+        rename(from, to, () -> UnixNativeDispatcher.rename(from, to));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void link(UnixPath file, UnixPath name) throws UnixException {
         check(file);
-        check(name);
-        UnixNativeDispatcher.link(file, name);
+        create(name, () -> UnixNativeDispatcher.link(file, name));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void mkdir(UnixPath path, int mode) throws UnixException {
-        check(path);
-        UnixNativeDispatcher.mkdir(path, mode);
+        if (EntryCalls.lacksRoomForDirectory(check(path))) {
+            throw new UnixException(UnixConstants.ENOSPC);
+        }
+        create(path, () -> UnixNativeDispatcher.mkdir(path, mode));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void rmdir(UnixPath path) throws UnixException {
-        check(path);
-        UnixNativeDispatcher.rmdir(path);
+        delete(path, () -> UnixNativeDispatcher.rmdir(path));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void chmod(UnixPath path, int mode) throws UnixException {
-        UnixNativeDispatcher.chmod(checked(PathNames.followed(path)), mode);
+        var followed = PathNames.followed(path);
+        var real = check(followed);
+        UnixNativeDispatcher.chmod(followed, mode);
+        OwnDisk.modified(real);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -78,19 +114,17 @@ public final class OwnPaths {
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void mknod(UnixPath path, int mode, long device) throws UnixException {
-        UnixNativeDispatcher.mknod(checked(path), mode, device);
+        create(path, () -> UnixNativeDispatcher.mknod(path, mode, device));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void utimensat(
             int directory, UnixPath path, long accessed, long modified, int flags)
             throws UnixException {
-        UnixNativeDispatcher.utimensat(
-                directory,
-                checked(RelativeCalls.resolve(directory, path, flags)),
-                accessed,
-                modified,
-                flags);
+        var resolved = RelativeCalls.resolve(directory, path, flags);
+        var real = check(resolved);
+        UnixNativeDispatcher.utimensat(directory, resolved, accessed, modified, flags);
+        OwnDisk.modified(real);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -104,6 +138,7 @@ public final class OwnPaths {
     public static void fchmod(int file, int mode) throws UnixException {
         check(file);
         UnixNativeDispatcher.fchmod(file, mode);
+        OwnDisk.modified(file);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -116,6 +151,7 @@ public final class OwnPaths {
     public static void futimens(int file, long accessed, long modified) throws UnixException {
         check(file);
         UnixNativeDispatcher.futimens(file, accessed, modified);
+        OwnDisk.modified(file);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)

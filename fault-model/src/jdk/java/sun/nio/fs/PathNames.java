@@ -4,6 +4,7 @@ import io.faultline.jdk.Folder;
 import io.faultline.jdk.InPlaceOf;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /// Has programs find their own files by the names that they give to `java.nio.file`.
 ///
@@ -39,6 +40,15 @@ public final class PathNames {
     static String real(int file) throws UnixException {
         try (var link = NativeBuffers.asNativeBuffer(Util.toBytes("/proc/self/fd/" + file))) {
             return Util.toString(UnixNativeDispatcher.readlink0(link.address()));
+        }
+    }
+
+    /// The same; empty if the file has been deleted.
+    public static Optional<String> linkedPath(int file) {
+        try {
+            return Optional.of(real(file)).filter(path -> !path.endsWith(" (deleted)"));
+        } catch (UnixException e) {
+            return Optional.empty();
         }
     }
 
@@ -102,9 +112,8 @@ public final class PathNames {
             UnixNativeDispatcher.symlink(target, link);
             return;
         }
-        OwnPaths.check(link);
         folder.expectLinks();
-        UnixNativeDispatcher.symlink(
-                Util.toBytes(Folder.LINK_PREFIX + Util.toString(target)), link);
+        var stored = Util.toBytes(Folder.LINK_PREFIX + Util.toString(target));
+        OwnPaths.create(link, () -> UnixNativeDispatcher.symlink(stored, link));
     }
 }

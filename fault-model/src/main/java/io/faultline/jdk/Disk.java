@@ -9,16 +9,49 @@ public interface Disk {
     /// As many bytes as there are.
     long ALL = Long.MAX_VALUE;
 
-    /// A program is about to write to a file, or to cut it off.
+    /// Identifies a real file, whatever its names.
+    record Inode(long device, long number) {}
+
+    /// A call in progress that creates, renames or deletes a directory entry.
+    interface EntryCall {
+
+        /// Must be called before the program makes another file call.
+        void end(boolean hasSucceeded);
+    }
+
+    /// A program is about to write to a file, or to set its length.
     ///
-    /// @param file tells it from others, whatever their names
     /// @param path by which the real one can be opened now
-    /// @param from the first byte that changes
+    /// @param from the first byte that changes, or the new length
+    /// @param length [#ALL] if the length is set
     /// @return 0, or why that fails: a number of [Errno] with a minus before it
-    int change(Object file, String path, long from, long length);
+    int change(Inode file, String path, long from, long length);
 
     /// The call that [#change] announced has succeeded.
-    void changed(Object file, long from, long length);
+    void changed(Inode file);
+
+    /// A program is about to create, rename or delete a directory entry.
+    ///
+    /// @param from the real path that disappears; null for a creation
+    /// @param to the real path that appears; null for a deletion
+    /// @return null if the call cannot change anything, such as creating a file that exists
+    EntryCall changeEntry(String from, String to);
+
+    /// The number of real links to a file that the disk keeps in order to undo deletions.
+    int hiddenLinks(Inode file);
+
+    /// Whether any space is free.
+    boolean hasRoom();
+
+    /// Whether the file call that a program is about to make should [stall][#stall].
+    boolean isStallDue();
+
+    /// Delays a file call until a planned kill or crash, which then falls between two calls.
+    ///
+    /// @param call its name, such as `rename`
+    /// @param path the real path of its file
+    /// @param resumed receives 0 if the program survives after all
+    void stall(String call, String path, IntConsumer resumed);
 
     /// Whether it may be that something cannot be read now, so that it is worth while to ask.
     boolean isFailing();
@@ -26,7 +59,7 @@ public interface Disk {
     /// A program is about to read a file.
     ///
     /// @return 0, or why that fails: a number of [Errno] with a minus before it
-    int read(Object file, String path);
+    int read(Inode file, String path);
 
     /// A range of addresses belongs to a new mapping of any mode. Older mappings there are gone:
     /// the garbage collector unmaps without notice.
@@ -35,16 +68,16 @@ public interface Disk {
     /// A program can write to a part of a file from now on as to its memory.
     ///
     /// @param address where that is
-    void map(Object file, String path, long from, long length, long address);
+    void map(Inode file, String path, long from, long length, long address);
 
     /// It no longer can.
     void unmap(long address);
 
-    /// Stores what has changed in a file.
+    /// Syncs a directory, or the pages of a file that overlap a range of bytes.
     ///
     /// @param stored told when that is over: 0, or a number of [Errno] with a minus before it
-    void force(Object file, IntConsumer stored);
+    void force(Inode file, String path, long from, long length, IntConsumer stored);
 
-    /// Stores what has changed in the memory of a file.
-    void force(long address, IntConsumer stored);
+    /// Syncs the mapped pages that overlap a range of addresses.
+    void force(long address, long length, IntConsumer stored);
 }

@@ -4,8 +4,17 @@ package io.faultline.jdk;
 /// links are resolved inside that root, as after `chroot`.
 public interface Folder {
 
-    /// The one real file outside the root that a program may open for writing.
+    /// Outside the root, a program may write only to this real device and the next.
     String NULL_DEVICE = "/dev/null";
+
+    String ZERO_DEVICE = "/dev/zero";
+
+    /// The real path of `/dev/urandom`. Each simulated device is a harmless real one, in a spelling
+    /// by which the patched JDK recognises it when it is opened.
+    String RANDOM_DEVICE = "/dev/./zero";
+
+    String OUT_DEVICE = "/dev/./null";
+    String ERROR_DEVICE = "/dev/././null";
 
     /// Precedes the target of each symbolic link that a program creates. The real kernel cannot
     /// follow such a link (`ENOTDIR`), so only [#real] gives it a meaning.
@@ -38,7 +47,10 @@ public interface Folder {
 
     /// Whether the program may open a real file for writing.
     default boolean isWritable(String real) {
-        return isOwn(real) || real.equals(NULL_DEVICE);
+        return switch (real) {
+            case NULL_DEVICE, ZERO_DEVICE, RANDOM_DEVICE, OUT_DEVICE, ERROR_DEVICE -> true;
+            default -> isOwn(real);
+        };
     }
 
     /// The target of a symbolic link as the program gave it.

@@ -11,6 +11,8 @@ import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.runtime.disk.DiskLoss.ByteRange;
+import io.faultline.model.runtime.disk.DiskLoss.Filler;
 import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.Evidence.Line;
@@ -296,7 +298,15 @@ class EvidenceTest {
     }
 
     private static LostWrite lost(double millis, String data) {
-        return new LostWrite("/log", TraceBuilder.time(millis), 0, 8, 0, data);
+        return new LostWrite(
+                "/log",
+                TraceBuilder.time(millis),
+                0,
+                8,
+                List.of(new ByteRange(0, 8)),
+                Filler.NONE,
+                false,
+                data);
     }
 
     private static List<String> discarded(LostWrite... writes) {

@@ -7,12 +7,15 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Kind;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.PlannedCrashes;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.prediction.Oracle;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,6 +26,7 @@ public class FaultPlan {
     private final World world;
     private final FaultAllowance allowance;
     private final Optional<Oracle> oracle;
+    private final PlannedCrashes crashes;
     private int planned;
 
     public FaultPlan(World world) {
@@ -34,6 +38,7 @@ public class FaultPlan {
         this.world = world;
         this.allowance = new FaultAllowance(world, budget);
         this.oracle = world.oracle();
+        this.crashes = world.shared(PlannedCrashes.class, PlannedCrashes::new);
     }
 
     /// A fault of the plan, which may strike any number of times.
@@ -55,10 +60,27 @@ public class FaultPlan {
         public void strike(Duration begin, Optional<Duration> length) {
             oracle.filter(it -> !it.hasStarted())
                     .ifPresent(it -> foretell(it, Kronos.currentTime() + begin.toNanos()));
+            if (fault instanceof Crash || fault instanceof Kill) {
+                long at = Kronos.currentTime() + begin.toNanos();
+                crashes.add(Kronos.currentTime(), at, node -> victims(at).contains(node));
+            }
             Kronos.after(
                     begin.toNanos(),
                     Turn.FAULT.ofNobody(),
                     () -> FaultPlan.this.inject(this, length));
+        }
+
+        /// The nodes that a kill or crash will hit. A random choice is made now and kept. A role
+        /// may still change hands, so a random choice among its holders is left open.
+        private List<Node> victims(long at) {
+            var nodeFault = (NodeFault) fault;
+            var effect = new Effect(number, Kind.name(fault), allowance);
+            if (nodeFault.nodes().role().isEmpty()) {
+                return nodeFault.chosen(world, expected.computeIfAbsent(at, _ -> effect));
+            }
+            return nodeFault.nodes().mode().orElse(Mode.ALL) == Mode.ALL
+                    ? nodeFault.chosen(world, effect)
+                    : List.of();
         }
 
         /// Tells an oracle of it if it breaks machines.

@@ -23,6 +23,13 @@ public sealed interface DiskObserved extends OfPart {
         }
     }
 
+    /// @param call such as `write` or `rename`
+    @Definition(
+            "a program's file call stalls shortly before a kill or crash, so that the fault falls"
+                    + " between two file calls")
+    @Sentence(about = STATUS, value = "{node} stalls before the {call} of {file}")
+    record FileCallStalled(NodeId node, String call, String file) implements DiskObserved {}
+
     /// A node has started again, and finds what it has stored to be corrupt. The actor that stored
     /// it takes no part from now on.
     @Definition(

@@ -9,10 +9,8 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.runtime.disk.DiskLoss.Change;
-import io.faultline.model.runtime.disk.DiskLoss.LostCreation;
-import io.faultline.model.runtime.disk.DiskLoss.LostDeletion;
+import io.faultline.model.runtime.disk.DiskLoss.Filler;
 import io.faultline.model.runtime.disk.DiskLoss.LostPages;
-import io.faultline.model.runtime.disk.DiskLoss.LostRename;
 import io.faultline.model.runtime.disk.DiskLoss.LostResize;
 import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
 import io.faultline.model.runtime.disk.HostDisks;
@@ -30,9 +28,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// The list of what a crash discarded is the difference between the files before and after it.
 class DiskLossTest {
@@ -52,13 +52,15 @@ class DiskLossTest {
                     var mapped = new RandomAccessFile("mapped", "rw");
                     var cut = new RandomAccessFile("cut", "rw")) {
                 var pages = mapped.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 4 * PAGE);
-                log.getFD().sync();
+                try (var directory = FileChannel.open(Path.of("."))) {
+                    directory.force(true);
+                }
                 for (int i = 0; i < Integer.parseInt(args[0]); i++) {
                     log.write(
                             ("record " + i + "\n" + "x".repeat(RECORD))
                                     .substring(0, RECORD)
                                     .getBytes(StandardCharsets.UTF_8));
-                    Thread.sleep(Duration.ofNanos(100_000));
+                    Thread.sleep(Duration.ofNanos(50_000));
                 }
                 pages.put(PAGE, (byte) 1).put(2 * PAGE, (byte) 1);
                 cut.setLength(2);
@@ -98,7 +100,7 @@ class DiskLossTest {
     @Test
     void everyListedChangeIsLostAndEveryOtherSurvives() throws IOException {
         var all = new ArrayList<Change>();
-        for (long seed = 1; seed <= 12; seed++) {
+        for (long seed = 1; seed <= 20; seed++) {
             var losses = crash(seed, RECORDS).losses();
             assertThat(losses).hasSize(1);
             assertThat(losses.getFirst().time()).isEqualTo(SimTime.of(Duration.ofSeconds(1)));
@@ -109,7 +111,8 @@ class DiskLossTest {
             all.addAll(changes);
         }
         assertThat(all.stream().map(Object::getClass).distinct()).hasSize(6);
-        assertThat(all).anyMatch(it -> it instanceof LostWrite write && write.kept() > 0);
+        assertThat(all).anyMatch(it -> it instanceof LostWrite write && write.isTorn());
+        assertThat(all).anyMatch(it -> it.toString().contains(", leaving zeros"));
     }
 
     private static void checkBefore(Path before) throws IOException {
@@ -119,17 +122,26 @@ class DiskLossTest {
     }
 
     private static void checkData(List<Change> changes, Path after) throws IOException {
-        long lost = 0;
+        var expected = Files.readAllBytes(after.resolveSibling("before/log"));
+        var found = Files.readAllBytes(after.resolve("log"));
         for (var change : changes) {
             if (change instanceof LostWrite write) {
                 assertThat(write.file()).isEqualTo("/log");
                 assertThat(write.data()).startsWith("record " + write.offset() / RECORD + "\\nxx");
                 assertThat(write.time().nanos())
-                        .isBetween(write.offset() / RECORD * 100_000, 9_000_000L);
-                lost += write.length() - write.kept();
+                        .isBetween(write.offset() / RECORD * 50_000, 9_000_000L);
+                assertThat(write.filler() == Filler.ZEROS)
+                        .isEqualTo(write.lost().getFirst().offset() < found.length);
+                for (var lost : write.lost()) {
+                    Arrays.fill(
+                            expected,
+                            (int) lost.offset(),
+                            (int) (lost.offset() + lost.length()),
+                            (byte) 0);
+                }
             }
         }
-        assertThat(after.resolve("log")).hasSize(RECORDS * RECORD - lost);
+        assertThat(Arrays.copyOf(found, expected.length)).isEqualTo(expected);
         boolean isUncut =
                 changes.stream()
                         .anyMatch(it ->
@@ -143,7 +155,7 @@ class DiskLossTest {
             boolean isListed =
                     changes.stream()
                             .anyMatch(it ->
-                                    it instanceof LostPages(_, var offset, var length)
+                                    it instanceof LostPages(_, var offset, var length, _)
                                             && at >= offset
                                             && at < offset + length);
             boolean isCutOff =
@@ -155,27 +167,35 @@ class DiskLossTest {
     }
 
     private static void checkNames(List<Change> changes, Path after) {
-        assertThat(changes.contains(new LostRename("/new", "/old")))
+        var lines = changes.stream().map(Change::toString).toList();
+        assertThat(lines.contains("/new: lost rename from /old"))
                 .isEqualTo(Files.exists(after.resolve("old")));
-        assertThat(changes.contains(new LostDeletion("/deleted")))
+        assertThat(lines.contains("/deleted: lost deletion"))
                 .isEqualTo(Files.exists(after.resolve("deleted")));
-        assertThat(changes.contains(new LostCreation("/link")))
+        assertThat(lines.contains("/link: lost creation"))
                 .isEqualTo(!Files.exists(after.resolve("link"), LinkOption.NOFOLLOW_LINKS));
-        assertThat(changes).doesNotContain(new LostDeletion("/old"), new LostCreation("/new"));
+        assertThat(lines).doesNotContain("/old: lost deletion", "/new: lost creation");
     }
 
     @Test
     void aLongListKeepsItsEndsAndCountsTheRest() throws IOException {
         var loss = crash(1, 8_000).losses().getFirst();
-        long kept = Files.size(place.resolve("1/after/log")) / RECORD;
+        var before = Files.readAllBytes(place.resolve("1/before/log"));
+        var after = Arrays.copyOf(Files.readAllBytes(place.resolve("1/after/log")), before.length);
+        var damaged =
+                IntStream.iterate(0, at -> at < before.length, at -> at + RECORD)
+                        .filter(at ->
+                                !Arrays.equals(before, at, at + RECORD, after, at, at + RECORD))
+                        .boxed()
+                        .toList();
         var writes =
                 loss.changes().stream()
                         .filter(LostWrite.class::isInstance)
                         .map(LostWrite.class::cast)
                         .toList();
 
-        assertThat(loss.omitted()).isPositive().isEqualTo(8_000 - kept - writes.size());
-        assertThat(writes.getFirst().offset()).isEqualTo(kept * RECORD);
-        assertThat(writes.getLast().data()).startsWith("record 7999");
+        assertThat(loss.omitted()).isPositive().isEqualTo(damaged.size() - writes.size());
+        assertThat(writes.getFirst().offset()).isEqualTo(damaged.getFirst().longValue());
+        assertThat(writes.getLast().data()).startsWith("record " + damaged.getLast() / RECORD);
     }
 }

@@ -43,6 +43,7 @@ final class DurableFile {
             if (content == null) {
                 content = path.toFile().createNewFile() ? new byte[0] : Files.readAllBytes(path);
                 print("found");
+                Files.write(path, content, WRITE); // A failed fsync may have left its pages clean.
             } else if (hasDurableName) {
                 change();
             } else {

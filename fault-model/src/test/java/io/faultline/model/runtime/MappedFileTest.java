@@ -43,9 +43,9 @@ class MappedFileTest {
     }
 
     @Test
-    void aPowerCutKeepsOrLosesEachChangeAndInventsNoZeros() throws IOException {
+    void aPowerCutLeavesOneVersionOfTheSectorAndOneOfTheLength() throws IOException {
         var found = new TreeSet<String>();
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < 40; seed++) {
             var root = Files.createDirectory(place.resolve("root" + seed));
             var command =
                     new ProcessSpec(
@@ -63,6 +63,6 @@ class MappedFileTest {
                     .until(200);
             found.add(Files.readString(root.resolve("file")));
         }
-        assertThat(found).containsExactlyInAnyOrder("ab", "abc", "Ab", "Abc");
+        assertThat(found).containsExactlyInAnyOrder("ab", "ab\0", "abc", "Ab", "Abc");
     }
 }

@@ -32,8 +32,9 @@ class PowerCutTest {
 
     private static final Pattern POSSIBLE =
             Pattern.compile(
-                    "\\{channel=forced(1(2(3(4)?)?)?)?, emptied=(ful)?, mapped=m\\.(n\\.)?,"
-                            + " (old|new)=(old)?, stream=forced\\+?, synchronous=abc}");
+                    "\\{channel=forced(1(23?)?)?\\.?3?4?\\.?4?, emptied=(ful|\\.)?,"
+                            + " mapped=m\\.(n\\.)?, (old|new)=(old|\\.)?, stream=forced[+.]?,"
+                            + " synchronous=abc}");
 
     private static final Crash CUT = new Crash(List.of(), Selector.of(NODE));
 

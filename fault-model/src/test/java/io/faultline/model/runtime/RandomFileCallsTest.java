@@ -17,7 +17,9 @@ import io.faultline.model.fault.Selector;
 import io.faultline.model.fault.SlowDisk;
 import io.faultline.model.fault.Wipe;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.model.runtime.disk.HostDisks;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /// Random file calls under random disk and node faults never cause an internal error, and every
-/// byte found afterwards is the fsynced one or was written since. `-Dseeds=N` tries more seeds.
+/// byte found afterwards is the fsynced one or was written since, or is filler in an unsynced
+/// extension. `-Dseeds=N` tries more seeds.
 @Tag("programs")
 class RandomFileCallsTest {
 
@@ -89,6 +92,7 @@ class RandomFileCallsTest {
                         Duration.ZERO,
                         Optional.empty());
         var run = new TestRun(Settings.of(1), seed, command.named("it"));
+        HostDisks.of(run.world()).use(NODE.name(), model(seed));
         var random = new Random(seed * 7919L);
         var lines = new ArrayList<Line>();
         long now = 0;
@@ -121,6 +125,17 @@ class RandomFileCallsTest {
         return lines;
     }
 
+    private static FileSystemModel model(int seed) {
+        return seed % 3 == 2 ? FileSystemModel.POSIX : FileSystemModel.LINUX;
+    }
+
+    private static boolean isFiller(
+            int value, int position, List<byte[]> versions, FileSystemModel model) {
+        return (value == 0 || value > 0 && model == FileSystemModel.POSIX)
+                && versions.stream().anyMatch(it -> it.length <= position)
+                && versions.stream().anyMatch(it -> it.length > position);
+    }
+
     private static int at(byte[] content, int position) {
         return position < content.length ? content[position] & 0xff : -1;
     }
@@ -141,7 +156,7 @@ class RandomFileCallsTest {
                 if (words[0].equals("synced")) {
                     versions.clear();
                 } else if (words[0].equals("found")) {
-                    assertThat(unexplained(content, versions))
+                    assertThat(unexplained(content, versions, model(seed)))
                             .as("seed %d: bytes of %s at %d ms", seed, words[1], line.time)
                             .isEmpty();
                     checked += versions.getFirst().length > 0 ? 1 : 0;
@@ -153,9 +168,10 @@ class RandomFileCallsTest {
     }
 
     /// The first positions, the end of the file included, that agree with no version.
-    private static int[] unexplained(byte[] found, List<byte[]> versions) {
+    private static int[] unexplained(byte[] found, List<byte[]> versions, FileSystemModel model) {
         return IntStream.rangeClosed(0, found.length)
                 .filter(i -> versions.stream().noneMatch(it -> at(it, i) == at(found, i)))
+                .filter(i -> !isFiller(at(found, i), i, versions, model))
                 .limit(3)
                 .toArray();
     }

@@ -1,138 +1,252 @@
 package io.faultline.model.runtime.disk;
 
+import io.faultline.jdk.Disk.Inode;
+import io.faultline.kernel.SimTime;
+import io.faultline.model.runtime.disk.DirectoryNode.Slot;
 import io.faultline.model.runtime.disk.DiskLoss.Change;
 import io.faultline.model.runtime.disk.DiskLoss.LostCreation;
 import io.faultline.model.runtime.disk.DiskLoss.LostDeletion;
 import io.faultline.model.runtime.disk.DiskLoss.LostRename;
+import io.faultline.model.runtime.disk.EntryChange.Move;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
 
-/// The names that files have on a disk, which may differ from those that programs see: the
-/// operating system stores changes of names together, some time after they were made.
+/// Records a program's directory operations so that they can be undone. What it deletes or replaces
+/// stays in an attic beside its root until the operation is durable.
 final class DirectoryEntries {
 
-    private static final Object FOLDER = new Object();
+    private final DirectoryNode root;
+    private final DirectoryNode attic;
 
-    private final Path root;
+    /// How many links each file has in the attic; looked up, never iterated.
+    private final Map<Inode, Integer> hiddenLinks = new HashMap<>();
 
-    /// Where the files are kept that have names on the disk, whatever programs do to them.
-    private final Path kept;
+    private long atticNames;
 
-    private final Map<Object, Path> files = new HashMap<>(); // looked up, never iterated in order
-    private SortedMap<Path, Object> names = new TreeMap<>();
-    private int links;
+    /// What `lstat` says of an entry.
+    private record Status(
+            Inode inode, int links, boolean isDirectory, Set<PosixFilePermission> permissions) {}
 
-    /// @param root of the files
-    /// @param kept an empty folder beside it
-    DirectoryEntries(Path root, Path kept) {
-        this.root = root;
-        this.kept = kept;
-        store();
+    /// @param attic a directory outside the root, on the same real file system
+    DirectoryEntries(Path root, Path attic) {
+        this.root = new DirectoryNode(root);
+        this.attic = new DirectoryNode(attic);
+        clear();
     }
 
-    /// The names that programs see, with what tells files apart.
-    private static SortedMap<Path, Object> seen(FileTree tree) {
-        var seen = new TreeMap<Path, Object>();
-        tree.entries()
-                .forEach((path, it) -> seen.put(path, it.isDirectory() ? FOLDER : it.fileKey()));
-        return seen;
-    }
-
-    /// What programs see is on the disk.
-    void store() {
-        try (var tree = new FileTree(root)) {
-            names = seen(tree);
-            for (var name : names.entrySet()) {
-                if (name.getValue() != FOLDER && !files.containsKey(name.getValue())) {
-                    var link = kept.resolve(String.valueOf(links++));
-                    Files.createLink(link, name.getKey());
-                    files.put(name.getValue(), link);
-                }
-            }
-            var gone = new HashSet<>(files.keySet());
-            gone.removeAll(new HashSet<>(names.values()));
-            for (var file : gone) {
-                Files.delete(files.remove(file));
-            }
+    private static Optional<Status> status(Path path) {
+        try {
+            var it =
+                    Files.readAttributes(
+                            path, "unix:dev,ino,nlink,isDirectory", LinkOption.NOFOLLOW_LINKS);
+            boolean isDirectory = (Boolean) it.get("isDirectory");
+            return Optional.of(
+                    new Status(
+                            new Inode((Long) it.get("dev"), (Long) it.get("ino")),
+                            (Integer) it.get("nlink"),
+                            isDirectory,
+                            isDirectory ? Files.getPosixFilePermissions(path) : Set.of()));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return Optional.empty(); // The program's own call finds nothing there, either.
         }
     }
 
-    /// The path of each file by its [key][FileTree#key]: the one that programs see, or else the one
-    /// on the disk.
-    Map<Object, String> paths() {
-        try (var tree = new FileTree(root)) {
-            var paths = new HashMap<Object, String>();
-            seen(tree).forEach((name, file) -> paths.putIfAbsent(file, path(name)));
-            names.forEach((name, file) -> paths.putIfAbsent(file, path(name)));
-            return paths;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /// The directory at a real path in the root.
+    DirectoryNode directory(Path path) {
+        return path.equals(root.path()) ? root : slot(path).node();
     }
 
-    private String path(Path real) {
-        return "/" + root.relativize(real);
+    private Slot slot(Path path) {
+        return new Slot(directory(path.getParent()), path.getFileName().toString());
     }
 
-    /// The changes that lead from the names on the disk to those that programs see.
-    private List<Change> changes(SortedMap<Path, Object> seen) {
-        var removed = new TreeMap<>(names);
-        removed.entrySet().removeIf(name -> name.getValue().equals(seen.get(name.getKey())));
-        var former = new HashMap<Object, Path>(); // looked up, never iterated
-        removed.forEach((name, file) -> former.putIfAbsent(file, name));
-        former.remove(FOLDER);
-        var changes = new ArrayList<Change>();
-        seen.forEach((name, file) -> {
-            if (!file.equals(names.get(name))) {
-                var from = former.remove(file);
-                if (from == null) {
-                    changes.add(new LostCreation(path(name)));
-                } else {
-                    removed.remove(from);
-                    changes.add(new LostRename(path(name), path(from)));
-                }
-            }
-        });
-        removed.keySet().forEach(name -> changes.add(new LostDeletion(path(name))));
-        return changes;
+    private Slot atticSlot() {
+        return new Slot(attic, String.valueOf(atticNames++));
     }
 
-    /// Programs see what is on the disk.
+    /// The name that the program has for a real path.
+    String name(Path real) {
+        return "/" + root.path().relativize(real);
+    }
+
+    /// Prepares for a directory operation; empty if it cannot change anything.
     ///
-    /// @return the changes that this undoes
-    List<Change> restore() {
-        try (var tree = new FileTree(root)) {
-            var seen = seen(tree);
-            for (var name : seen.reversed().entrySet()) {
-                if (!name.getValue().equals(names.get(name.getKey()))) {
-                    tree.delete(name.getKey());
-                }
+    /// @param from null for a creation
+    /// @param to null for a deletion
+    Optional<Operation> prepare(Path from, Path to) {
+        if (!isEntry(from) || !isEntry(to)) {
+            return Optional.empty();
+        }
+        var source = from == null ? null : status(from).orElse(null);
+        var target = to == null ? null : status(to).orElse(null);
+        boolean isFutile =
+                from == null
+                        ? target != null
+                        : source == null || target != null && target.inode.equals(source.inode);
+        return isFutile
+                ? Optional.empty()
+                : Optional.of(new Operation(from, to, source, to == null ? source : target));
+    }
+
+    private boolean isEntry(Path path) {
+        return path == null || path.startsWith(root.path()) && !path.equals(root.path());
+    }
+
+    /// A directory operation that the program is performing.
+    final class Operation {
+        private final Path from;
+        private final Path to;
+        private final Status source;
+
+        /// The entry that is deleted or replaced, and its place in the attic; null if none is.
+        private final Status removed;
+
+        private final Slot saved;
+        private boolean hasCreatedInode;
+
+        private Operation(Path from, Path to, Status source, Status removed) {
+            this.from = from;
+            this.to = to;
+            this.source = source;
+            this.removed = removed;
+            this.saved = removed == null ? null : save(to == null ? from : to, removed);
+        }
+
+        /// Whether it has made a new file, and not just a new name.
+        boolean hasCreatedInode() {
+            return hasCreatedInode;
+        }
+
+        /// The program's call has failed.
+        void cancel() {
+            if (saved != null) {
+                discard(saved, removed.inode);
             }
-            for (var name : names.entrySet()) {
-                if (name.getValue().equals(seen.get(name.getKey()))) {
-                    continue;
-                }
-                if (name.getValue() == FOLDER) {
-                    Files.createDirectory(name.getKey());
-                } else {
-                    Files.createLink(name.getKey(), files.get(name.getValue()));
-                }
+        }
+
+        /// The program's call has succeeded.
+        EntryChange complete(SimTime time) {
+            var moves = new ArrayList<Move>(2);
+            var report = new ArrayList<Change>(2);
+            if (saved != null) {
+                var path = to == null ? from : to;
+                moves.add(move(removed, slot(path), saved));
+                report.add(new LostDeletion(name(path), time));
             }
-            return changes(seen);
+            if (from == null) {
+                var created = status(to).orElseThrow();
+                hasCreatedInode = created.links == 1;
+                moves.add(move(created, atticSlot(), slot(to)));
+                report.add(new LostCreation(name(to), time));
+            } else if (to != null) {
+                moves.add(move(source, slot(from), slot(to)));
+                report.add(new LostRename(name(to), time, name(from)));
+            }
+            return new EntryChange(moves, from != null && to != null && source.isDirectory, report);
+        }
+    }
+
+    private static Move move(Status entry, Slot from, Slot to) {
+        if (!entry.isDirectory) {
+            return new Move(entry.inode, from, to);
+        }
+        var directory = from.node();
+        directory.moveTo(to);
+        return new Move(directory, from, to);
+    }
+
+    /// Only empty directories can be removed, so a new one can stand in.
+    private Slot save(Path path, Status entry) {
+        var slot = atticSlot();
+        try {
+            if (entry.isDirectory) {
+                Files.setPosixFilePermissions(
+                        Files.createDirectory(slot.path()), entry.permissions);
+            } else {
+                Files.createLink(slot.path(), path);
+                hiddenLinks.merge(entry.inode, 1, Integer::sum);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return slot;
+    }
+
+    private void discard(Slot slot, Object inode) {
+        try {
+            Files.delete(slot.path());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        slot.forget();
+        if (inode instanceof Inode file) {
+            hiddenLinks.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    /// An operation and all earlier ones can no longer be lost.
+    void release(EntryChange change) {
+        var move = change.moves().getFirst();
+        if (move.to().directory().equals(attic)) {
+            discard(move.to(), move.inode());
+        }
+    }
+
+    int hiddenLinks(Inode file) {
+        return hiddenLinks.getOrDefault(file, 0);
+    }
+
+    /// The name of each file by its [key][FileTree#key].
+    Map<Object, String> names() {
+        try (var tree = new FileTree(root.path())) {
+            var names = new HashMap<Object, String>();
+            tree.entries().forEach((path, it) -> names.putIfAbsent(it.fileKey(), name(path)));
+            return names;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Undoes operations, which are given in their order.
+    void undo(List<EntryChange> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        try {
+            var locked = FileTree.unlock(root.path());
+            locked.putAll(FileTree.unlock(attic.path()));
+            for (var change : changes.reversed()) {
+                for (var move : change.moves().reversed()) {
+                    Files.move(
+                            move.to().path(), move.from().path(), StandardCopyOption.ATOMIC_MOVE);
+                    if (move.inode() instanceof DirectoryNode directory) {
+                        directory.moveTo(move.from());
+                    }
+                }
+            }
+            FileTree.lock(root.path(), locked);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Forgets all operations.
+    void clear() {
+        FileTree.empty(attic.path());
+        hiddenLinks.clear();
+        root.forgetChildren();
+        attic.forgetChildren();
     }
 }

@@ -1,11 +1,15 @@
 package io.faultline.model.runtime.disk;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.model.runtime.disk.DiskLoss.ByteRange;
 import io.faultline.model.runtime.disk.DiskLoss.Change;
+import io.faultline.model.runtime.disk.DiskLoss.LostPages;
+import io.faultline.model.runtime.disk.DiskLoss.LostResize;
+import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
 
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /// Collects a bounded list of the changes that one power failure discards.
 final class Discarded {
@@ -25,20 +29,50 @@ final class Discarded {
         perFile = Math.max(2, LISTED / Math.max(1, files));
     }
 
-    /// Whether a change is among the first or the last of its file.
-    boolean lists(int index, int count) {
-        return index < perFile / 2 || index >= count - (perFile - perFile / 2);
-    }
-
-    /// Adds the changes of one file. Only those that it [lists][#lists] are asked for.
-    void add(int count, IntFunction<Change> change) {
-        for (int i = 0; i < count; i++) {
-            if (lists(i, count)) {
-                changes.add(change.apply(i));
-            } else {
-                omitted++;
+    /// Adds what one file has lost; of a long list, the first and the last changes.
+    void add(String file, List<FileRollback.Loss> losses) {
+        var all = new ArrayList<Change>();
+        for (var loss : losses) {
+            var change = loss.change();
+            var time = new SimTime(change.time());
+            switch (change.kind()) {
+                case RESIZE -> all.add(new LostResize(file, time, change.size(), change.from()));
+                case WRITE -> all.add(write(file, time, loss));
+                case STORES ->
+                        loss.lost().forEach(it -> addPages(all, file, it, loss.syncFailed()));
             }
         }
+        if (all.size() > perFile) {
+            omitted += all.size() - perFile;
+            all.subList(perFile / 2, all.size() - (perFile - perFile / 2)).clear();
+        }
+        changes.addAll(all);
+    }
+
+    private static LostWrite write(String file, SimTime time, FileRollback.Loss loss) {
+        var change = loss.change();
+        long length = change.to() - change.from();
+        return new LostWrite(
+                file,
+                time,
+                change.from(),
+                length,
+                loss.lost(),
+                loss.filler(),
+                loss.syncFailed(),
+                quoted(change.head(), length));
+    }
+
+    private static void addPages(List<Change> all, String file, ByteRange lost, boolean failed) {
+        long from = lost.offset();
+        if (!all.isEmpty()
+                && all.getLast() instanceof LostPages last
+                && last.offset() + last.length() == from
+                && last.syncFailed() == failed) {
+            from = last.offset();
+            all.removeLast();
+        }
+        all.add(new LostPages(file, from, lost.end() - from, failed));
     }
 
     void addDirectoryEntries(List<Change> entries) {
@@ -55,7 +89,7 @@ final class Discarded {
     }
 
     /// @param length of the whole write
-    static String quoted(byte[] bytes, long length) {
+    private static String quoted(byte[] bytes, long length) {
         var text = new StringBuilder();
         for (byte b : bytes) {
             switch (b) {

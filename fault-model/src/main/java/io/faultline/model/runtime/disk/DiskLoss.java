@@ -4,16 +4,19 @@ import io.faultline.kernel.SimTime;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// What one power failure discarded from a host's disk. It is recorded beside the trace, so it has
 /// no influence on the fingerprint.
 ///
 /// @param crash numbers the power failures of this host, from 1
-/// @param changes directory entries first, then the data of each file in the order of its writes;
+/// @param changes directory operations first, then the changes to each file, all in their order;
 ///   empty if nothing was lost
 /// @param omitted how many more changes were discarded; a long list keeps the first and the last
 ///   changes of each file
 public record DiskLoss(String host, int crash, SimTime time, List<Change> changes, long omitted) {
+
+    private static final String FAILED = " after a failed fsync";
 
     public DiskLoss {
         changes = List.copyOf(changes);
@@ -22,22 +25,62 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     /// A change that did not survive.
     public sealed interface Change {
 
-        /// The absolute path that the program saw just before the crash.
+        /// The absolute path that the program saw just before the crash; for a directory operation,
+        /// at the time of the operation.
         String file();
 
-        /// When the program made the change; unknown for directory entries and mapped pages.
+        /// When the program made the change; unknown for mapped pages.
         default Optional<SimTime> madeAt() {
             return Optional.empty();
         }
     }
 
+    /// Consecutive bytes of a file.
+    public record ByteRange(long offset, long length) {
+
+        long end() {
+            return offset + length;
+        }
+
+        @Override
+        public String toString() {
+            return range(offset, length);
+        }
+    }
+
+    /// What a file holds in place of appended bytes, if its new length survived without them.
+    public enum Filler {
+        NONE,
+        ZEROS,
+        GARBAGE
+    }
+
     /// A write that was lost or torn.
     ///
-    /// @param kept how many of its first bytes survived; more than 0 if it was torn
+    /// @param lost the parts that did not survive, in order
+    /// @param syncFailed whether it was lost because a failed fsync had marked its pages clean
     /// @param data its first bytes, as ASCII with `\n`, `\\` and `\xNN` escapes
     public record LostWrite(
-            String file, SimTime time, long offset, long length, long kept, String data)
+            String file,
+            SimTime time,
+            long offset,
+            long length,
+            List<ByteRange> lost,
+            Filler filler,
+            boolean syncFailed,
+            String data)
             implements Change {
+
+        private static final int SHOWN = 3;
+
+        public LostWrite {
+            lost = List.copyOf(lost);
+        }
+
+        /// Whether some of its bytes are not lost.
+        public boolean isTorn() {
+            return lost.getFirst().length() < length;
+        }
 
         @Override
         public Optional<SimTime> madeAt() {
@@ -46,13 +89,27 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
 
         @Override
         public String toString() {
-            return "%s: %s write of bytes %s%s: \"%s\""
+            return "%s: %s write of bytes %s%s%s%s: \"%s\""
                     .formatted(
                             file,
-                            kept == 0 ? "lost" : "torn",
+                            isTorn() ? "torn" : "lost",
                             range(offset, length),
-                            kept == 0 ? "" : ", lost " + range(offset + kept, length - kept),
+                            syncFailed ? FAILED : "",
+                            isTorn() ? ", lost " + lostRanges() : "",
+                            switch (filler) {
+                                case NONE -> "";
+                                case ZEROS -> ", leaving zeros";
+                                case GARBAGE -> ", leaving garbage";
+                            },
                             data);
+        }
+
+        private String lostRanges() {
+            return lost.stream()
+                            .limit(SHOWN)
+                            .map(ByteRange::toString)
+                            .collect(Collectors.joining(", "))
+                    + (lost.size() > SHOWN ? " and %s more".formatted(lost.size() - SHOWN) : "");
         }
     }
 
@@ -71,23 +128,39 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     }
 
     /// Stores to adjacent pages of a memory-mapped file.
-    public record LostPages(String file, long offset, long length) implements Change {
+    ///
+    /// @param syncFailed as in [LostWrite]
+    public record LostPages(String file, long offset, long length, boolean syncFailed)
+            implements Change {
         @Override
         public String toString() {
-            return file + ": lost mapped pages, bytes " + range(offset, length);
+            return "%s: lost mapped pages, bytes %s%s"
+                    .formatted(file, range(offset, length), syncFailed ? FAILED : "");
         }
     }
 
     /// A new file, directory or link, which is gone.
-    public record LostCreation(String file) implements Change {
+    public record LostCreation(String file, SimTime time) implements Change {
+
+        @Override
+        public Optional<SimTime> madeAt() {
+            return Optional.of(time);
+        }
+
         @Override
         public String toString() {
             return file + ": lost creation";
         }
     }
 
-    /// A file that was deleted or replaced by another, and is back.
-    public record LostDeletion(String file) implements Change {
+    /// The removal of a file that was deleted or replaced by another.
+    public record LostDeletion(String file, SimTime time) implements Change {
+
+        @Override
+        public Optional<SimTime> madeAt() {
+            return Optional.of(time);
+        }
+
         @Override
         public String toString() {
             return file + ": lost deletion";
@@ -95,7 +168,13 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     }
 
     /// A file that has its former name again.
-    public record LostRename(String file, String from) implements Change {
+    public record LostRename(String file, SimTime time, String from) implements Change {
+
+        @Override
+        public Optional<SimTime> madeAt() {
+            return Optional.of(time);
+        }
+
         @Override
         public String toString() {
             return file + ": lost rename from " + from;

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,7 +57,7 @@ public final class FileTree implements AutoCloseable {
         return entries;
     }
 
-    void delete(Path entry) throws IOException {
+    private void delete(Path entry) throws IOException {
         Files.delete(entry);
         unlocked.remove(entry);
     }
@@ -64,6 +66,32 @@ public final class FileTree implements AutoCloseable {
     public void close() throws IOException {
         for (var directory : unlocked.reversed().entrySet()) {
             Files.setPosixFilePermissions(directory.getKey(), directory.getValue());
+        }
+    }
+
+    /// Gives the owner full access to all directories of a tree, so that they can be moved.
+    ///
+    /// @return the former permissions of those that lacked it, by [key][#key], for [#lock]
+    static Map<Object, Set<PosixFilePermission>> unlock(Path root) throws IOException {
+        var former = new HashMap<Object, Set<PosixFilePermission>>();
+        try (var tree = new FileTree(root)) {
+            tree.unlocked.forEach((path, it) -> former.put(tree.entries.get(path).fileKey(), it));
+            tree.unlocked.clear();
+        }
+        return former;
+    }
+
+    /// Restores the permissions that [#unlock] changed, wherever the directories are by now.
+    static void lock(Path root, Map<Object, Set<PosixFilePermission>> former) throws IOException {
+        if (former.isEmpty()) {
+            return;
+        }
+        try (var tree = new FileTree(root)) {
+            tree.entries.forEach((path, it) -> {
+                if (former.containsKey(it.fileKey())) {
+                    tree.unlocked.put(path, former.get(it.fileKey()));
+                }
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime.disk;
 
 import io.faultline.model.World;
+import io.faultline.model.cluster.PlannedCrashes;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,24 +10,42 @@ import java.util.List;
 import java.util.Map;
 
 /// The disks of a run's programs, seen from outside the simulation: what power failures discarded,
-/// and copies of their files. Nothing here changes the run.
+/// and copies of their files. Looking at them does not change the run.
 public final class HostDisks {
 
     private final Map<String, Path> roots = new HashMap<>(); // looked up, never iterated
     private final Map<Crash, Path> wanted = new HashMap<>(); // looked up, never iterated
     private final List<DiskLoss> losses = new ArrayList<>();
+    private final Map<String, FileSystemModel> models = new HashMap<>(); // looked up only
+    private final PlannedCrashes plannedCrashes;
 
     private record Crash(String host, int number) {}
 
-    private HostDisks() {}
+    private HostDisks(PlannedCrashes plannedCrashes) {
+        this.plannedCrashes = plannedCrashes;
+    }
 
     public static HostDisks of(World world) {
-        return world.shared(HostDisks.class, HostDisks::new);
+        var crashes = world.shared(PlannedCrashes.class, PlannedCrashes::new);
+        return world.shared(HostDisks.class, () -> new HostDisks(crashes));
     }
 
     /// @param root the real directory with the host's files
     public void add(String host, Path root) {
         roots.put(host, root);
+    }
+
+    /// Chooses a host's file system, before its program first starts.
+    public void use(String host, FileSystemModel model) {
+        models.put(host, model);
+    }
+
+    FileSystemModel model(String host) {
+        return models.getOrDefault(host, FileSystemModel.LINUX);
+    }
+
+    PlannedCrashes plannedCrashes() {
+        return plannedCrashes;
     }
 
     /// The power failures so far, in order.

@@ -1,14 +1,12 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.kernel.random.RandomStream;
-
 import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /// A memory-mapped part of a file. Stores to memory are invisible to the disk, so this keeps the
-/// pages as they would be without the stores since the last writeback, and compares.
+/// pages as they were when it last looked, and compares.
 final class MappedRegion {
 
     static final int PAGE = 4096;
@@ -21,43 +19,34 @@ final class MappedRegion {
     private final RealFile file;
     private final long from;
     private final long length;
-    private boolean isUnmapped;
 
     /// Whole pages by number; those that hold only zeros may be missing.
-    private NavigableMap<Long, byte[]> pages = new TreeMap<>();
+    private final NavigableMap<Long, byte[]> pages = new TreeMap<>();
 
     /// @param from a multiple of the page size
     MappedRegion(RealFile file, long from, long length) {
         this.file = file;
         this.from = from;
         this.length = length;
-        store();
+        look(
+                from,
+                from + length,
+                (page, bytes) -> {
+                    if (!Arrays.equals(bytes, 0, bytes.length, ZEROS, 0, bytes.length)) {
+                        pages.put(page, bytes.length == PAGE ? bytes : Arrays.copyOf(bytes, PAGE));
+                    }
+                });
+    }
+
+    long from() {
+        return from;
     }
 
     long length() {
         return length;
     }
 
-    void unmap() {
-        isUnmapped = true;
-    }
-
-    boolean isUnmapped() {
-        return isUnmapped;
-    }
-
-    /// All stores to memory are on the disk.
-    void store() {
-        var stored = new TreeMap<Long, byte[]>();
-        look((page, bytes) -> {
-            if (!Arrays.equals(bytes, 0, bytes.length, ZEROS, 0, bytes.length)) {
-                stored.put(page, bytes.length == PAGE ? bytes : Arrays.copyOf(bytes, PAGE));
-            }
-        });
-        pages = stored;
-    }
-
-    /// A system call has written to the file. Whether that survives is up to [UnsyncedWrites].
+    /// [UnsyncedWrites] has recorded a change to these bytes.
     void written(long position, long count) {
         long end = Math.min(position + count, Math.ceilDiv(from + length, PAGE) * PAGE);
         for (long at = Math.max(position, from); at < end; at = (at / PAGE + 1) * PAGE) {
@@ -77,25 +66,27 @@ final class MappedRegion {
         }
     }
 
-    /// Undoes the stores to some pages, or to all.
+    /// Finds the pages in a range of the file whose content is not yet known from [#written].
     ///
-    /// @param lost receives the offset and the length of each page that is undone
-    void lose(RandomStream chance, boolean all, BiConsumer<Long, Integer> lost) {
-        look((page, now) -> {
-            var before = Arrays.copyOf(pages.getOrDefault(page, ZEROS), now.length);
-            if (!Arrays.equals(now, before) && (all || chance.nextInt(2) == 0)) {
-                file.write(before, 0, page * PAGE);
-                lost.accept(page * PAGE, before.length);
-            }
-        });
+    /// @param found receives the offset and the former content of each
+    void findStores(long first, long end, BiConsumer<Long, byte[]> found) {
+        look(
+                Math.max(first, from),
+                Math.min(end, from + length),
+                (page, now) -> {
+                    var before = pages.getOrDefault(page, ZEROS);
+                    if (!Arrays.equals(now, 0, now.length, before, 0, now.length)) {
+                        found.accept(page * PAGE, Arrays.copyOf(before, now.length));
+                    }
+                });
     }
 
-    /// Goes through all pages but those that are empty, and were so.
-    private void look(BiConsumer<Long, byte[]> visitor) {
-        long end = Math.min(from + length, file.size());
-        for (long page = next(from / PAGE); page * PAGE < end; page = next(page + READ)) {
-            var bytes = file.read(page * PAGE, READ * PAGE);
-            for (int i = 0; i * PAGE < bytes.length && (page + i) * PAGE < end; i++) {
+    /// Goes through the pages in a range but those that are empty, and were so.
+    private void look(long first, long limit, BiConsumer<Long, byte[]> visitor) {
+        long end = Math.ceilDiv(Math.min(limit, file.size()), PAGE);
+        for (long page = next(first / PAGE); page < end; page = next(page + READ)) {
+            var bytes = file.read(page * PAGE, (int) Math.min(READ, end - page) * PAGE);
+            for (int i = 0; i * PAGE < bytes.length; i++) {
                 int to = Math.min((i + 1) * PAGE, bytes.length);
                 visitor.accept(page + i, Arrays.copyOfRange(bytes, i * PAGE, to));
             }

@@ -11,28 +11,31 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Disk.Transfer;
+import io.faultline.model.observation.DiskObserved.FileCallStalled;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /// The disk of a program's machine. Its files are real ones, of which only the program's machine
 /// knows that some of what is in them would not survive a power cut.
 ///
-/// It does what Linux does with ext4 and XFS: what was written is stored after 30 seconds, and
-/// names after 5, all at once and in order; or as soon as any file is forced.
+/// [UnsyncedWrites] tracks the data of each file, and [MetadataLog] the directory operations.
 public final class ProgramDisk implements Disk {
 
-    private static final long DATA_STORED = 30_000_000_000L;
-    private static final long NAMES_STORED = 5_000_000_000L;
+    /// The age at which changes are durable without fsync: Linux's `dirty_expire_centisecs`, and
+    /// for the journal XFS's `xfssyncd_centisecs`.
+    private static final long WRITEBACK = 30_000_000_000L;
 
     /// What it takes to force a file, in nanoseconds, and each byte that is to be written.
     private static final long FORCE = 1_000_000;
@@ -42,31 +45,33 @@ public final class ProgramDisk implements Disk {
     /// How many files stay open that have nothing to lose.
     private static final int OPEN = 64;
 
-    /// After so many changes it is worth while to look which are stored by now.
-    private static final int MANY = 1000;
-
-    private static final long NEVER = Long.MAX_VALUE;
+    /// How often expired changes are dropped, in nanoseconds.
+    private static final long SWEEP = 1_000_000_000;
 
     private final Guest guest;
     private final Path root;
     private final DirectoryEntries names;
+    private final MetadataLog log;
+    private final CrashPoints crashPoints;
     private final InitialFiles first;
     private final Path hosts;
     private final RandomStream chance;
     private final HostDisks disks;
+    private List<Path> application = List.of();
     private int crashes;
 
     /// In the order in which they were changed first.
-    private final Map<Object, UnsyncedWrites> files = new LinkedHashMap<>();
+    private final Map<Inode, UnsyncedWrites> files = new LinkedHashMap<>();
+
+    /// Looked up, never iterated.
+    private final Map<Inode, Holes> holes = new HashMap<>();
 
     private record Mapped(UnsyncedWrites file, MappedRegion mapping) {}
 
     /// Writable mappings by their first address.
     private final NavigableMap<Long, Mapped> addresses = new TreeMap<>();
 
-    /// When names have changed, or may have, of which the disk knows nothing yet.
-    private long renamed = NEVER;
-
+    private long swept;
     private boolean isWritingBack;
 
     /// Counts how often the page cache was dropped. An fsync ends with the cache it began in.
@@ -80,7 +85,13 @@ public final class ProgramDisk implements Disk {
         this.root = Path.of(FileTree.canonical(root.toString()));
         var kept = this.root.resolveSibling("." + this.root.getFileName());
         FileTree.empty(kept);
-        this.names = new DirectoryEntries(this.root, kept);
+        this.names = new DirectoryEntries(this.root, kept.resolve("attic"));
+        this.log = new MetadataLog(disks.model(guest.host().id().name()), names::release);
+        this.crashPoints =
+                new CrashPoints(
+                        guest.host(),
+                        disks.plannedCrashes(),
+                        Kronos.random("crash-points/" + guest));
         this.first = new InitialFiles(this.root, kept.resolve("first"));
         this.hosts = written(kept.resolve("hosts"), hosts);
         this.chance = Kronos.random("disk/" + guest);
@@ -94,68 +105,33 @@ public final class ProgramDisk implements Disk {
         }
     }
 
-    /// Its files, as a program finds them.
+    /// Replaces the content of the generated `/etc/hosts`.
+    public void setHosts(String text) {
+        written(hosts, text);
+    }
+
+    /// Has the next start see the directories that hold its class path.
+    public void showApplication(List<Path> directories) {
+        application = directories;
+    }
+
+    /// Its files, for a process that starts now.
     public Folder folder(List<Path> classPath) {
+        crashPoints.processStarted(Kronos.currentTime());
         var folder = new RootDirectory(root.toString(), classPath);
         folder.setHosts(hosts);
-        return new Folder() {
-            @Override
-            public String real(String name) {
-                return used(folder.real(name));
-            }
-
-            @Override
-            public String entry(String name) {
-                return used(folder.entry(name));
-            }
-
-            @Override
-            public void expectLinks() {
-                folder.expectLinks();
-            }
-
-            private String used(String real) {
-                if (real.startsWith(root.toString())) {
-                    nameIsUsed();
-                }
-                return real;
-            }
-
-            @Override
-            public String seen(String real) {
-                return folder.seen(real);
-            }
-
-            @Override
-            public boolean isOwn(String real) {
-                return folder.isOwn(real);
-            }
-        };
+        folder.addDevices();
+        folder.showApplication(application);
+        return folder;
     }
 
-    /// A program names a file, perhaps to create, rename or delete it.
-    private void nameIsUsed() {
-        long now = Kronos.currentTime();
-        if (renamed != NEVER && now - renamed > NAMES_STORED) {
-            storeNames();
-        }
-        renamed = Math.min(renamed, now);
-    }
-
-    private void storeNames() {
-        if (renamed != NEVER) {
-            names.store();
-            renamed = NEVER;
-        }
-    }
-
-    private UnsyncedWrites history(Object file, String path) {
+    private UnsyncedWrites history(Inode file, String path) {
         var known = files.get(file);
         if (known == null) {
             if (!isOwnRegularFile(Path.of(path))) {
                 return null;
             }
-            known = new UnsyncedWrites(path);
+            known = new UnsyncedWrites(file, path, log, holes);
             closeSome();
             files.put(file, known);
         }
@@ -176,10 +152,8 @@ public final class ProgramDisk implements Disk {
 
     private void closeSome() {
         if (files.size() >= OPEN) {
-            long old = Kronos.currentTime() - DATA_STORED;
             files.values()
                     .removeIf(file -> {
-                        file.storeUntil(old);
                         if (file.isStored()) {
                             file.close();
                         }
@@ -188,30 +162,104 @@ public final class ProgramDisk implements Disk {
         }
     }
 
-    @Override
-    public int change(Object file, String path, long from, long length) {
-        if (from < 0 || length < 0) {
-            return 0; // The call itself refuses that.
+    /// Drops what the operating system has written back by now.
+    private void expire() {
+        swept = Kronos.currentTime();
+        log.storeUntil(swept - WRITEBACK);
+        files.values().forEach(file -> file.storeUntil(swept - WRITEBACK));
+    }
+
+    private void expireIfDue() {
+        if (Kronos.currentTime() - swept >= SWEEP) {
+            expire();
         }
-        if (length != ALL && !guest.host().storage().hasRoom()) {
-            return -Errno.ENOSPC;
-        }
-        var history = history(file, path);
-        if (history != null) {
-            long now = Kronos.currentTime();
-            if (history.count() % MANY == 0) {
-                history.storeUntil(now - DATA_STORED);
-            }
-            history.keep(now, path, from, length);
-        }
-        return 0;
     }
 
     @Override
-    public void changed(Object file, long from, long length) {
+    public int change(Inode file, String path, long from, long length) {
+        expireIfDue();
+        var history = history(file, path);
+        if (history == null || from < 0 || length < 0) {
+            return 0; // The call itself refuses a negative number.
+        }
+        history.announce(Kronos.currentTime(), path, from, length);
+        return history.needsSpace() && !hasRoom() ? -Errno.ENOSPC : 0;
+    }
+
+    @Override
+    public void changed(Inode file) {
         var history = files.get(file);
         if (history != null) {
-            history.changed(from, length);
+            history.changed();
+        }
+    }
+
+    @Override
+    public EntryCall changeEntry(String from, String to) {
+        expireIfDue();
+        try {
+            return names.prepare(
+                            from == null ? null : Path.of(from), to == null ? null : Path.of(to))
+                    .<EntryCall>map(it -> hasSucceeded -> end(it, hasSucceeded))
+                    .orElse(null);
+        } catch (InvalidPathException e) {
+            return null;
+        }
+    }
+
+    private void end(DirectoryEntries.Operation operation, boolean hasSucceeded) {
+        if (!hasSucceeded) {
+            operation.cancel();
+            return;
+        }
+        long now = Kronos.currentTime();
+        var change = operation.complete(new SimTime(now));
+        if (operation.hasCreatedInode()) {
+            holes.remove(change.subject()); // A deleted file may have had the same number.
+        }
+        log.add(now, change);
+    }
+
+    @Override
+    public int hiddenLinks(Inode file) {
+        return names.hiddenLinks(file);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return guest.host().storage().hasRoom();
+    }
+
+    @Override
+    public boolean isStallDue() {
+        return crashPoints.isDue(Kronos.currentTime());
+    }
+
+    @Override
+    public void stall(String call, String path, IntConsumer resumed) {
+        var host = guest.host();
+        int incarnation = host.incarnation();
+        Kronos.observe(new FileCallStalled(host.id(), call, name(path)));
+        Runnable resume =
+                () -> {
+                    if (host.isUp() && host.incarnation() == incarnation) {
+                        resumed.accept(0);
+                    }
+                };
+        Kronos.after(
+                crashPoints.stall() - Kronos.currentTime(),
+                Turn.TIMER.ofNobody(),
+                () -> post(resume));
+    }
+
+    /// The program's name for a real path, or for the link of a descriptor in `/proc`.
+    private String name(String path) {
+        try {
+            var link = Path.of(path);
+            var real = link.startsWith(root) ? link : Files.readSymbolicLink(link);
+            return real.startsWith(root) ? names.name(real) : "?";
+        } catch (IOException | InvalidPathException e) {
+            return "?";
         }
     }
 
@@ -223,7 +271,7 @@ public final class ProgramDisk implements Disk {
     /// What has been written since the machine has power is in its memory, and can be read from
     /// there.
     @Override
-    public int read(Object file, String path) {
+    public int read(Inode file, String path) {
         return files.containsKey(file) || !isOwn(path) || guest.host().storage().reads()
                 ? 0
                 : -Errno.EIO;
@@ -239,7 +287,7 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void map(Object file, String path, long from, long length, long address) {
+    public void map(Inode file, String path, long from, long length, long address) {
         var history = history(file, path);
         if (history != null) {
             addresses.put(address, new Mapped(history, history.map(path, from, length)));
@@ -265,59 +313,94 @@ public final class ProgramDisk implements Disk {
 
     /// Programs write to memory without a word, so the operating system looks for that.
     private void writeBackLater() {
-        guest.host().clock().timer(DATA_STORED, Turn.TIMER.ofNobody(), () -> post(this::writeBack));
+        guest.host()
+                .clock()
+                .timer(WRITEBACK, Turn.TIMER.ofNobody(), () -> post(this::writeBackMapped));
     }
 
-    private void writeBack() {
-        files.values().forEach(UnsyncedWrites::storeMemory);
-        isWritingBack = files.values().stream().anyMatch(UnsyncedWrites::isInMemory);
+    private void writeBackMapped() {
+        var mapped = files.values().stream().filter(UnsyncedWrites::isMapped).toList();
+        mapped.forEach(ProgramDisk::writeBack);
+        isWritingBack = !mapped.isEmpty();
         if (isWritingBack) {
             writeBackLater();
         }
+    }
+
+    private static void writeBack(UnsyncedWrites file) {
+        file.complete(file.beginSync(Kronos.currentTime(), 0, ALL));
     }
 
     @Override
     public void unmap(long address) {
         var mapped = addresses.remove(address);
         if (mapped != null) {
-            mapped.mapping.unmap();
+            mapped.file.unmap(Kronos.currentTime(), mapped.mapping);
         }
     }
 
     @Override
-    public void force(Object file, IntConsumer stored) {
-        force(files.get(file), stored);
+    public void force(Inode file, String path, long from, long length, IntConsumer stored) {
+        var history = files.get(file);
+        if (history != null) {
+            force(history, from, length, stored);
+            return;
+        }
+        var real = Path.of(FileTree.canonical(path));
+        Object inode =
+                real.startsWith(root) && Files.isDirectory(real) ? names.directory(real) : file;
+        long begun = log.nextOrder();
+        flush(
+                0,
+                stored,
+                transfer -> {
+                    if (!transfer.hasFailed()) {
+                        log.synced(inode, begun);
+                    }
+                });
     }
 
     @Override
-    public void force(long address, IntConsumer stored) {
+    public void force(long address, long length, IntConsumer stored) {
         var mapped = mappedAt(address);
-        force(mapped == null ? null : mapped.file, stored);
+        if (mapped == null) {
+            flush(0, stored, _ -> {});
+        } else {
+            long from = mapped.mapping.from() + address - addresses.floorKey(address);
+            force(mapped.file, from, length, stored);
+        }
     }
 
-    /// @param file null if nothing has changed in it
-    private void force(UnsyncedWrites file, IntConsumer stored) {
-        var transfer = new Transfer(true);
-        long count = file == null ? 0 : file.count();
-        long bytes = file == null ? 0 : file.unstored();
+    private void force(UnsyncedWrites file, long from, long length, IntConsumer stored) {
+        expireIfDue();
+        var sync = file.beginSync(Kronos.currentTime(), from, length);
+        flush(
+                file.bytes(sync),
+                stored,
+                transfer -> {
+                    if (transfer.hasFailed()) {
+                        file.fail(sync);
+                        return;
+                    }
+                    if (transfer.isCorrupt()) {
+                        file.corrupt(sync, chance);
+                    }
+                    file.complete(sync);
+                    log.synced(file.inode(), sync.order());
+                });
+    }
+
+    /// Takes the time of an fsync, applies its result, and tells the program.
+    private void flush(long bytes, IntConsumer stored, Consumer<Transfer> apply) {
+        // Writes have reserved their space, so for a full disk this is no write.
+        var transfer = new Transfer(false);
         int begun = generation;
         Runnable end =
                 () -> {
-                    if (begun != generation) {
-                        return;
+                    if (begun == generation) {
+                        apply.accept(transfer);
+                        stored.accept(transfer.hasFailed() ? -Errno.EIO : 0);
                     }
-                    if (transfer.hasFailed()) {
-                        stored.accept(-Errno.EIO);
-                        return;
-                    }
-                    if (file != null) {
-                        if (transfer.isCorrupt()) {
-                            file.corrupt(chance);
-                        }
-                        file.store(count);
-                    }
-                    storeNames();
-                    stored.accept(0);
                 };
         guest.host()
                 .storage()
@@ -358,21 +441,25 @@ public final class ProgramDisk implements Disk {
         files.values().forEach(UnsyncedWrites::close);
         files.clear();
         addresses.clear();
+        names.clear();
         generation++;
     }
 
-    /// All that was written is on the disk, since the machine is shut down.
+    /// The machine is shut down, which writes back everything but the pages of failed fsyncs.
     public void store() {
+        files.values().forEach(ProgramDisk::writeBack);
+        log.storeUntil(Long.MAX_VALUE);
+        var shutdown = log.powerOff(chance, true).failure();
+        files.values().forEach(file -> file.lose(Kronos.currentTime(), shutdown));
         dropCache();
-        storeNames();
     }
 
     /// It is replaced by a new one.
     public void renew() {
+        log.storeUntil(Long.MAX_VALUE);
         dropCache();
+        holes.clear();
         first.restore();
-        names.store();
-        renamed = NEVER;
     }
 
     /// The machine has lost its power, and the disk a part of what was not on it yet, or all.
@@ -380,21 +467,24 @@ public final class ProgramDisk implements Disk {
         long now = Kronos.currentTime();
         var host = guest.host().id().name();
         disks.beforeCrash(host, ++crashes);
-        boolean all = chance.nextInt(4) == 0;
-        files.values().forEach(file -> file.storeUntil(now - DATA_STORED));
-        int unsynced = (int) files.values().stream().filter(file -> !file.isStored()).count();
-        var discarded = new Discarded(unsynced);
-        var paths = unsynced == 0 ? Map.<Object, String>of() : names.paths();
-        for (var file : files.values()) {
-            file.lose(chance, all, Optional.ofNullable(paths.get(file.key())), discarded);
+        expire();
+        var outcome = log.powerOff(chance, chance.nextInt(4) == 0);
+        var unsynced = files.values().stream().filter(file -> !file.isStored()).toList();
+        var paths = unsynced.isEmpty() ? Map.<Object, String>of() : names.names();
+        names.undo(outcome.lost());
+        if (!unsynced.isEmpty() && !outcome.lost().isEmpty()) {
+            names.names().forEach(paths::putIfAbsent);
+        }
+        var discarded = new Discarded(unsynced.size());
+        discarded.addDirectoryEntries(
+                outcome.lost().stream().flatMap(it -> it.report().stream()).toList());
+        for (var file : unsynced) {
+            var losses = file.lose(now, outcome.failure());
+            if (paths.containsKey(file.key())) {
+                discarded.add(paths.get(file.key()), losses);
+            }
         }
         dropCache();
-        if (renamed != NEVER) {
-            if (now - renamed <= NAMES_STORED && (all || chance.nextInt(2) == 0)) {
-                discarded.addDirectoryEntries(names.restore());
-            }
-            storeNames();
-        }
         disks.afterCrash(
                 new DiskLoss(
                         host, crashes, new SimTime(now), discarded.changes(), discarded.omitted()));

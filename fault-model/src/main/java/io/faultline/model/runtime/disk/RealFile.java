@@ -92,7 +92,12 @@ final class RealFile {
 
     /// Writes all but the first `skipped` bytes, beginning at `to`.
     void write(byte[] bytes, int skipped, long to) {
-        var rest = ByteBuffer.wrap(bytes, skipped, bytes.length - skipped);
+        write(bytes, skipped, bytes.length, to);
+    }
+
+    /// The same, up to an index.
+    void write(byte[] bytes, int skipped, int end, long to) {
+        var rest = ByteBuffer.wrap(bytes, skipped, end - skipped);
         try {
             while (rest.hasRemaining()) {
                 channel.write(rest, to + rest.position() - skipped);

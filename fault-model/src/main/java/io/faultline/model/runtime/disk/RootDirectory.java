@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// The root of a program's files. Beside what is in it, the program finds the JDK and all that
@@ -39,7 +40,9 @@ public final class RootDirectory implements Folder {
     private final List<String> shared = new ArrayList<>(List.of(NULL_DEVICE));
 
     private final LibraryDirectory libraries;
+    private ApplicationDirectory application;
     private String hosts;
+    private Map<String, String> devices = Map.of();
 
     /// Without symbolic links in the root, resolving a name needs no system call.
     private boolean mayHaveLinks;
@@ -55,6 +58,12 @@ public final class RootDirectory implements Folder {
                 .flatMap(place -> Stream.of(place, FileTree.canonical(place)))
                 .distinct()
                 .forEach(shared::add);
+        showApplication(List.of());
+    }
+
+    /// Shows the other files of the directories that hold the class path.
+    void showApplication(List<Path> directories) {
+        application = new ApplicationDirectory(root, libraries, directories);
     }
 
     private static boolean mayHaveLinks(Path root) {
@@ -70,6 +79,18 @@ public final class RootDirectory implements Folder {
         if (!Files.exists(Path.of(entry(HOSTS)), LinkOption.NOFOLLOW_LINKS)) {
             hosts = file.toString();
         }
+    }
+
+    /// Adds the devices whose data the patched JDK supplies or consumes.
+    void addDevices() {
+        devices =
+                Map.of(
+                        "/dev/zero", ZERO_DEVICE,
+                        "/dev/random", RANDOM_DEVICE,
+                        "/dev/urandom", RANDOM_DEVICE,
+                        "/dev/stdin", NULL_DEVICE,
+                        "/dev/stdout", OUT_DEVICE,
+                        "/dev/stderr", ERROR_DEVICE);
     }
 
     @Override
@@ -138,7 +159,11 @@ public final class RootDirectory implements Folder {
 
     /// @param whole an absolute name without `.`, `..` and links
     private String locate(String whole) {
+        if (devices.containsKey(whole)) {
+            return devices.get(whole);
+        }
         var other = whole.equals(HOSTS) ? hosts : libraries.real(whole);
+        other = other == null ? application.real(whole) : other;
         if (other != null) {
             return other;
         }
@@ -154,7 +179,9 @@ public final class RootDirectory implements Folder {
         }
         return real.equals(root)
                 ? ROOT
-                : real.startsWith(root + ROOT) ? real.substring(root.length()) : real;
+                : real.startsWith(root + ROOT)
+                        ? real.substring(root.length())
+                        : application.seen(real);
     }
 
     @Override

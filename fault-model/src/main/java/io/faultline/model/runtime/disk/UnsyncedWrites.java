@@ -1,63 +1,83 @@
 package io.faultline.model.runtime.disk;
 
+import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
+
 import io.faultline.jdk.Disk;
-import io.faultline.kernel.SimTime;
+import io.faultline.jdk.Disk.Inode;
 import io.faultline.kernel.random.RandomStream;
-import io.faultline.model.runtime.disk.DiskLoss.LostPages;
-import io.faultline.model.runtime.disk.DiskLoss.LostResize;
-import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
+import io.faultline.model.runtime.disk.FileChange.Extent;
+import io.faultline.model.runtime.disk.FileChange.Kind;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
-/// What was in a file before changes that are not on the disk yet.
+/// The page cache's view of one file: the changes that are not on the disk yet.
 final class UnsyncedWrites {
-
-    /// A disk writes this much or nothing of it, in bytes.
-    private static final int SECTOR = 512;
 
     /// Replaced bytes are kept in pieces of this size at most, without the holes between them.
     private static final int EXTENT = 1 << 16;
 
+    private static final byte[] NOTHING = {};
+
+    private final Inode inode;
     private final RealFile file;
     private final Object key;
-    private final List<Change> changes = new ArrayList<>();
+    private final MetadataLog log;
+
+    /// The holes of all sparse files, which outlive this object.
+    private final Map<Inode, Holes> holes;
+
+    private final List<FileChange> dirty = new ArrayList<>();
+
+    /// Changes whose fsync failed. Their pages count as clean, so nothing writes them back.
+    private final List<FileChange> failed = new ArrayList<>(0);
+
     private final List<MappedRegion> mappings = new ArrayList<>(0);
 
-    /// How many changes have been stored.
-    private long stored;
+    /// The length is durable up to the change with this order.
+    private long lengthSynced;
 
-    /// @param before the bytes that it has replaced
-    /// @param size how long the file was
-    private record Change(long time, long from, long length, List<Extent> before, long size) {
+    /// The call in progress; it has no order yet.
+    private FileChange announced;
 
-        /// Opening a new file for writing truncates it, for example, to no effect.
-        boolean hasEffect() {
-            return length == Disk.ALL ? from != size : length > 0;
+    /// The whole pages that an fsync covers, and the order of the last change before it.
+    record Sync(long from, long to, long order) {
+
+        boolean covers(FileChange change) {
+            return change.order() <= order && change.overlaps(from, to);
         }
     }
 
-    private record Extent(long from, byte[] bytes) {}
-
     /// @param path by which it can be opened now
-    UnsyncedWrites(String path) {
+    UnsyncedWrites(Inode inode, String path, MetadataLog log, Map<Inode, Holes> holes) {
+        this.inode = inode;
         this.file = new RealFile(path);
         this.key = FileTree.key(Path.of(path));
+        this.log = log;
+        this.holes = holes;
     }
 
-    /// Identifies the file in [DirectoryEntries].
+    Inode inode() {
+        return inode;
+    }
+
+    /// Identifies the file in a [FileTree].
     Object key() {
         return key;
     }
 
-    /// Something is about to change.
+    /// Saves what a call is about to replace.
     ///
     /// @param path by which it can be opened now
-    void keep(long time, String path, long from, long length) {
+    /// @param length [Disk#ALL] if the call sets the length of the file to `from`
+    void announce(long time, String path, long from, long length) {
         long size = file.size();
-        long end = length > size - from ? size : from + length;
+        long to = end(from, length);
+        collectStores(time, from, to);
+        long end = Math.min(size, to);
         boolean skipsHoles = length == Disk.ALL && end - from > EXTENT;
         if (skipsHoles) {
             file.findHoles(path);
@@ -68,65 +88,202 @@ final class UnsyncedWrites {
             before.add(new Extent(at, file.read(at, (int) Math.min(EXTENT, end - at))));
             at = skipsHoles ? file.nextData(at + EXTENT) : at + EXTENT;
         }
-        changes.add(new Change(time, from, length, List.copyOf(before), size));
+        announced =
+                length == Disk.ALL
+                        ? new FileChange(Kind.RESIZE, 0, time, from, from, size, before, NOTHING)
+                        : new FileChange(Kind.WRITE, 0, time, from, to, size, before, NOTHING);
     }
 
-    /// A change has succeeded.
-    void changed(long from, long length) {
+    private static long end(long from, long length) {
+        return length > Long.MAX_VALUE - from ? Long.MAX_VALUE : from + length;
+    }
+
+    /// Whether the announced call makes the file longer by writing, or writes into a hole.
+    boolean needsSpace() {
+        var sparse = holes.get(inode);
+        return announced.to() > announced.from()
+                && (announced.grows()
+                        || sparse != null && sparse.overlap(announced.from(), announced.to()));
+    }
+
+    /// The announced call has succeeded.
+    void changed() {
+        var call = announced;
+        if (call.isResize() && call.from() != call.size()) {
+            resizeHoles(call.size(), call.from());
+            mappings.forEach(mapping -> mapping.truncated(call.from()));
+            add(call, log.addResize(call.time(), inode), NOTHING);
+        } else if (call.to() > call.from()) {
+            if (call.from() > call.size()) {
+                resizeHoles(call.size(), call.from());
+            }
+            dirtied(call.from(), call.to());
+            int quoted = (int) Math.min(Discarded.QUOTED, call.to() - call.from());
+            add(call, log.nextOrder(), file.read(call.from(), quoted));
+        }
+    }
+
+    private void add(FileChange call, long order, byte[] head) {
+        dirty.add(
+                new FileChange(
+                        call.kind(),
+                        order,
+                        call.time(),
+                        call.from(),
+                        call.to(),
+                        call.size(),
+                        call.before(),
+                        head));
+    }
+
+    private void resizeHoles(long before, long after) {
+        if (after > before || holes.containsKey(inode)) {
+            holes.computeIfAbsent(inode, _ -> new Holes()).resized(before, after);
+        }
+    }
+
+    private void dirtied(long from, long to) {
+        if (holes.containsKey(inode)) {
+            holes.get(inode).written(from, to);
+        }
+        mappings.forEach(mapping -> mapping.written(from, to - from));
+        redirty(from, to);
+    }
+
+    /// A page that is dirty again is written back whole, with the bytes of a failed fsync.
+    private void redirty(long from, long to) {
+        if (!failed.isEmpty() && dirty.addAll(extract(failed, pages(from, to, Long.MAX_VALUE)))) {
+            dirty.sort(Comparator.comparingLong(FileChange::order));
+        }
+    }
+
+    private static Sync pages(long from, long to, long order) {
+        long end = to > Long.MAX_VALUE - PAGE ? Long.MAX_VALUE : Math.ceilDiv(to, PAGE) * PAGE;
+        return new Sync(from / PAGE * PAGE, end, order);
+    }
+
+    /// Removes the parts of changes that a sync covers, and returns them.
+    private static List<FileChange> extract(List<FileChange> changes, Sync sync) {
+        var covered = new ArrayList<FileChange>();
+        var rest = new ArrayList<FileChange>();
+        for (var change : changes) {
+            if (!sync.covers(change)) {
+                rest.add(change);
+                continue;
+            }
+            covered.add(change.slice(sync.from, sync.to));
+            if (change.from() < sync.from) {
+                rest.add(change.slice(0, sync.from));
+            }
+            if (change.to() > sync.to) {
+                rest.add(change.slice(sync.to, Long.MAX_VALUE));
+            }
+        }
+        changes.clear();
+        changes.addAll(rest);
+        return covered;
+    }
+
+    /// Records the stores to mapped pages in a range as changes. Doing so before each write keeps
+    /// both kinds of change to a page in their order.
+    private void collectStores(long time, long from, long to) {
         for (var mapping : mappings) {
-            if (length == Disk.ALL) {
-                mapping.truncated(from);
-            } else {
-                mapping.written(from, length);
+            mapping.findStores(
+                    from,
+                    to,
+                    (at, before) -> {
+                        long end = at + before.length;
+                        dirtied(at, end);
+                        var replaced = List.of(new Extent(at, before));
+                        dirty.add(
+                                new FileChange(
+                                        Kind.STORES,
+                                        log.nextOrder(),
+                                        time,
+                                        at,
+                                        end,
+                                        end,
+                                        replaced,
+                                        NOTHING));
+                    });
+        }
+    }
+
+    /// Begins an fsync of a range of bytes.
+    Sync beginSync(long time, long from, long length) {
+        collectStores(time, from, end(from, length));
+        return pages(from, end(from, length), log.nextOrder());
+    }
+
+    /// How many bytes an fsync has to write. Setting the length of a file writes no data.
+    long bytes(Sync sync) {
+        return dirty.stream()
+                .filter(sync::covers)
+                .mapToLong(it -> Math.min(it.to(), sync.to) - Math.max(it.from(), sync.from))
+                .sum();
+    }
+
+    /// An fsync has succeeded.
+    void complete(Sync sync) {
+        syncLength(sync);
+        log.commit(lengthSynced);
+        extract(dirty, sync);
+        int resizes = 0;
+        while (resizes < dirty.size()
+                && dirty.get(resizes).isResize()
+                && dirty.get(resizes).order() <= sync.order) {
+            resizes++;
+        }
+        forget(resizes);
+    }
+
+    private void syncLength(Sync sync) {
+        for (var change : dirty) {
+            if (change.isResize() && change.order() <= sync.order
+                    || change.grows() && sync.covers(change)) {
+                lengthSynced = Math.max(lengthSynced, change.order());
             }
         }
     }
 
-    /// How many changes there were, stored ones included.
-    long count() {
-        return stored + changes.size();
-    }
-
-    /// How many bytes are to be stored. Setting the length of a file writes no data.
-    long unstored() {
-        long size = file.size();
-        return changes.stream()
-                .filter(change -> change.length != Disk.ALL)
-                .mapToLong(change -> Math.min(change.length, size))
-                .sum();
-    }
-
-    /// All is on the disk but the changes after so many.
-    void store(long count) {
-        if (count > stored) {
-            changes.subList(0, (int) (count - stored)).clear();
-            stored = count;
+    /// An fsync has failed, and Linux has marked its pages clean all the same.
+    void fail(Sync sync) {
+        syncLength(sync);
+        failed.addAll(extract(dirty, sync));
+        for (var later : List.copyOf(dirty)) {
+            if (!later.isResize() && later.order() > sync.order) {
+                redirty(later.from(), later.to());
+            }
         }
-        storeMemory();
-    }
-
-    /// What is in memory is on the disk, too.
-    void storeMemory() {
-        mappings.removeIf(MappedRegion::isUnmapped);
-        mappings.forEach(MappedRegion::store);
-    }
-
-    boolean isInMemory() {
-        return !mappings.isEmpty();
     }
 
     /// Changes from before a time are on the disk, since the operating system has stored them.
     void storeUntil(long time) {
         int count = 0;
-        while (count < changes.size() && changes.get(count).time < time) {
+        while (count < dirty.size() && dirty.get(count).time() < time) {
             count++;
         }
-        changes.subList(0, count).clear();
-        stored += count;
+        forget(count);
     }
 
+    /// The oldest changes are durable.
+    private void forget(int count) {
+        var durable = dirty.subList(0, count);
+        for (var change : durable) {
+            if (change.isResize()) {
+                extract(failed, new Sync(change.from(), Long.MAX_VALUE, change.order()));
+            }
+        }
+        durable.clear();
+    }
+
+    boolean isMapped() {
+        return !mappings.isEmpty();
+    }
+
+    /// Whether a power failure cannot change the file.
     boolean isStored() {
-        return changes.isEmpty() && mappings.isEmpty();
+        return dirty.isEmpty() && failed.isEmpty() && mappings.isEmpty();
     }
 
     /// @param path by which it can be opened now
@@ -136,90 +293,38 @@ final class UnsyncedWrites {
         return mappings.getLast();
     }
 
-    /// The power is cut: stores to some mapped pages and the last changes are undone, or all. Of
-    /// the first of these changes, a beginning may stay.
+    void unmap(long time, MappedRegion mapping) {
+        collectStores(time, mapping.from(), mapping.from() + mapping.length());
+        mappings.remove(mapping);
+    }
+
+    /// Leaves in the file what a power failure leaves.
     ///
-    /// @param name the program's name for the file; empty if it has none, before or after the crash
-    void lose(RandomStream chance, boolean all, Optional<String> name, Discarded discarded) {
-        int kept = all ? 0 : chance.nextInt(changes.size() + 1);
-        var pages = new ArrayList<LostPages>();
-        var path = name.orElse("");
-        for (var mapping : mappings) {
-            mapping.lose(chance, all, (at, length) -> add(new LostPages(path, at, length), pages));
+    /// @return the changes that are lost, wholly or in part
+    List<FileRollback.Loss> lose(long time, PowerFailure failure) {
+        collectStores(time, 0, Long.MAX_VALUE);
+        long size = file.size();
+        var losses = new FileRollback(file, dirty, failed, lengthSynced, failure).run();
+        if (file.size() < size) {
+            resizeHoles(size, file.size());
         }
-        mappings.clear();
-        int count = (int) changes.stream().skip(kept).filter(Change::hasEffect).count();
-        var lost = new DiskLoss.Change[count];
-        for (int i = changes.size(); --i >= kept; ) {
-            var change = changes.get(i);
-            int stays = i == kept && !all ? torn(change, chance) : 0;
-            if (change.hasEffect() && discarded.lists(--count, lost.length)) {
-                lost[count] = described(change, path, stays);
-            }
-            undo(change, stays);
-        }
-        changes.clear();
-        if (name.isPresent()) {
-            discarded.add(lost.length, i -> lost[i]);
-            discarded.add(pages.size(), pages::get);
-        }
+        return losses;
     }
 
-    private static void add(LostPages page, List<LostPages> pages) {
-        var last = pages.isEmpty() ? null : pages.getLast();
-        if (last != null && last.offset() + last.length() == page.offset()) {
-            pages.set(
-                    pages.size() - 1,
-                    new LostPages(last.file(), last.offset(), last.length() + page.length()));
-        } else {
-            pages.add(page);
+    /// Flips one bit in the last change that an fsync covers.
+    void corrupt(Sync sync, RandomStream random) {
+        var last = dirty.reversed().stream().filter(sync::covers).findFirst();
+        if (last.isEmpty()) {
+            return;
         }
-    }
-
-    /// Describes the latest change that is still in the file.
-    private DiskLoss.Change described(Change change, String name, int stays) {
-        var time = new SimTime(change.time);
-        if (change.length == Disk.ALL) {
-            return new LostResize(name, time, change.size, change.from);
-        }
-        long length = Math.clamp(file.size() - change.from, 0, change.length);
-        var data = file.read(change.from, (int) Math.min(length, Discarded.QUOTED));
-        return new LostWrite(
-                name, time, change.from, length, stays, Discarded.quoted(data, length));
-    }
-
-    /// @param stays how many bytes at its beginning are on the disk
-    private void undo(Change change, int stays) {
-        long first = change.from + stays;
-        for (var extent : change.before) {
-            int skipped = Math.clamp(first - extent.from, 0, extent.bytes.length);
-            file.write(extent.bytes, skipped, extent.from + skipped);
-        }
-        file.setSize(Math.max(change.size, stays == 0 ? 0 : Math.min(first, file.size())));
-    }
-
-    /// How many bytes of a change are on the disk: up to any border of sectors in it.
-    private static int torn(Change change, RandomStream chance) {
-        if (change.length == 0 || change.length > Integer.MAX_VALUE) {
-            return 0; // Nothing was written: the file was cut off.
-        }
-        int offset = (int) (change.from % SECTOR);
-        int stay = chance.nextInt((int) ((offset + change.length - 1) / SECTOR) + 1);
-        return stay == 0 ? 0 : stay * SECTOR - offset;
-    }
-
-    /// Writes something else where it was last written.
-    void corrupt(RandomStream chance) {
-        if (!changes.isEmpty()) {
-            var change = changes.getLast();
-            long length = Math.min(change.length, file.size() - change.from);
-            if (length > 0) {
-                long where =
-                        change.from + chance.nextInt((int) Math.min(length, MappedRegion.PAGE));
-                var one = file.read(where, 1);
-                one[0] ^= (byte) (1 << chance.nextInt(Byte.SIZE));
-                file.write(one, 0, where);
-            }
+        long from = last.get().from();
+        long length = Math.min(last.get().to(), file.size()) - from;
+        if (length > 0) {
+            long where = from + random.nextInt((int) Math.min(length, PAGE));
+            var one = file.read(where, 1);
+            one[0] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+            file.write(one, 0, where);
+            mappings.forEach(mapping -> mapping.written(where, 1));
         }
     }
 

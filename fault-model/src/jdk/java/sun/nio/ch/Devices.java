@@ -1,0 +1,122 @@
+package sun.nio.ch;
+
+import io.faultline.jdk.Disk.Inode;
+import io.faultline.jdk.Folder;
+
+import jdk.internal.misc.Unsafe;
+
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/// The simulated devices that one program has open. The real call goes to `/dev/zero` or
+/// `/dev/null`; afterwards, bytes that were read are replaced with seeded random ones, and bytes
+/// that were written are printed.
+public final class Devices {
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+
+    /// @param real one of the constants of [Folder]
+    /// @param inode shows whether the descriptor's number has been reused for another file
+    private record Device(String real, Inode inode) {}
+
+    /// By descriptor number; looked up, never iterated.
+    private final Map<Integer, Device> open = new HashMap<>();
+
+    /// The calling program has opened a real path.
+    public static void opened(FileDescriptor file, String real) {
+        var disk = OwnDisk.here();
+        if (disk != null) {
+            disk.devices().register(file, real);
+        }
+    }
+
+    private void register(FileDescriptor file, String real) {
+        switch (real) {
+            case Folder.RANDOM_DEVICE, Folder.OUT_DEVICE, Folder.ERROR_DEVICE ->
+                    open.put(IOUtil.fdVal(file), new Device(real, inode(file)));
+            default -> open.remove(IOUtil.fdVal(file));
+        }
+    }
+
+    private static Inode inode(FileDescriptor file) {
+        try {
+            return OwnDisk.inode(file);
+        } catch (IOException e) {
+            return new Inode(-1, -1); // It has been closed.
+        }
+    }
+
+    private static boolean is(FileDescriptor file, String real) {
+        var disk = OwnDisk.here();
+        if (disk == null || disk.devices().open.isEmpty()) {
+            return false;
+        }
+        var device = disk.devices().open.get(IOUtil.fdVal(file));
+        if (device == null || !device.real.equals(real)) {
+            return false;
+        }
+        var now = inode(file);
+        return now.device() == device.inode.device() && now.number() == device.inode.number();
+    }
+
+    private static byte randomByte() {
+        return (byte) (ProgramThreads.jvm().chance() >>> Integer.SIZE);
+    }
+
+    /// The result of reading one byte.
+    public static int read(FileDescriptor file, int one) {
+        return is(file, Folder.RANDOM_DEVICE) ? Byte.toUnsignedInt(randomByte()) : one;
+    }
+
+    /// Bytes have been read into an array.
+    ///
+    /// @return `count`
+    public static int read(FileDescriptor file, byte[] bytes, int from, int count) {
+        if (is(file, Folder.RANDOM_DEVICE)) {
+            for (int i = 0; i < count; i++) {
+                bytes[from + i] = randomByte();
+            }
+        }
+        return count;
+    }
+
+    /// The same for native memory.
+    static int read(FileDescriptor file, long address, int count) {
+        if (is(file, Folder.RANDOM_DEVICE)) {
+            for (int i = 0; i < count; i++) {
+                UNSAFE.putByte(address + i, randomByte());
+            }
+        }
+        return count;
+    }
+
+    /// Whether a file is the standard output or error of the calling program.
+    public static boolean isOutput(FileDescriptor file) {
+        return isError(file)
+                || file == FileDescriptor.out && ProgramThreads.isHere()
+                || is(file, Folder.OUT_DEVICE);
+    }
+
+    private static boolean isError(FileDescriptor file) {
+        return file == FileDescriptor.err && ProgramThreads.isHere()
+                || is(file, Folder.ERROR_DEVICE);
+    }
+
+    /// Writes to a file that [is an output][#isOutput].
+    public static void print(FileDescriptor file, byte[] bytes, int from, int length) {
+        ProgramThreads.jvm().print(Arrays.copyOfRange(bytes, from, from + length), isError(file));
+    }
+
+    /// The same for native memory.
+    ///
+    /// @return `length`
+    static int print(FileDescriptor file, long address, int length) {
+        var bytes = new byte[length];
+        UNSAFE.copyMemory(null, address, bytes, Unsafe.ARRAY_BYTE_BASE_OFFSET, length);
+        print(file, bytes, 0, length);
+        return length;
+    }
+}

@@ -1,0 +1,69 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.PlannedCrashes;
+
+/// Chooses the file call before which a planned kill or crash ends a program.
+///
+/// File calls take no virtual time, so a fault would never fall between two of them. Instead, one
+/// call shortly before the fault stalls until then, as a real call may. The fault keeps its time,
+/// and runs without such faults are unaffected.
+final class CrashPoints {
+
+    /// The longest stall, in nanoseconds.
+    private static final long LONGEST = 1_000_000_000;
+
+    /// A stall takes at most the last quarter of a process's life, so that start-up can finish.
+    private static final int FRACTION = 4;
+
+    /// Up to 2^7 calls are skipped. The scale is random, to suit both short and long sequences.
+    private static final int SCALES = 7;
+
+    private static final int NONE = -1;
+
+    private final Node host;
+    private final PlannedCrashes crashes;
+    private final RandomStream random;
+    private long started;
+
+    /// The time of the crash for which a call has been chosen.
+    private long crash = NONE;
+
+    private int callsToSkip = NONE;
+
+    CrashPoints(Node host, PlannedCrashes crashes, RandomStream random) {
+        this.host = host;
+        this.crashes = crashes;
+        this.random = random;
+    }
+
+    void processStarted(long now) {
+        started = now;
+    }
+
+    /// Counts a file call. Once the chosen call is reached, this holds until one [stalls][#stall].
+    boolean isDue(long now) {
+        long horizon = Math.min(LONGEST, (now - started) / (FRACTION - 1));
+        var next = crashes.next(host, now, horizon);
+        if (next.isEmpty()) {
+            return false;
+        }
+        if (next.getAsLong() != crash) {
+            crash = next.getAsLong();
+            callsToSkip =
+                    random.nextInt(2) == 0 ? NONE : random.nextInt(2 << random.nextInt(SCALES));
+        }
+        if (callsToSkip > 0) {
+            callsToSkip--;
+            return false;
+        }
+        return callsToSkip == 0;
+    }
+
+    /// @return the time until which the call stalls
+    long stall() {
+        callsToSkip = NONE;
+        return crash;
+    }
+}

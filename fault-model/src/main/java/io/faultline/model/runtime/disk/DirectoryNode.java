@@ -1,0 +1,60 @@
+package io.faultline.model.runtime.disk;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/// The identity of a directory, which it keeps when it or one of its ancestors is renamed.
+final class DirectoryNode {
+
+    /// A name in a directory.
+    record Slot(DirectoryNode directory, String name) {
+
+        /// Where it really is now.
+        Path path() {
+            return directory.path().resolve(name);
+        }
+
+        /// The subdirectory of this name.
+        DirectoryNode node() {
+            return directory.children.computeIfAbsent(name, _ -> new DirectoryNode(null, this));
+        }
+
+        /// The subdirectory of this name no longer exists.
+        void forget() {
+            directory.children.remove(name);
+        }
+    }
+
+    /// The subdirectories that have been asked for; looked up, never iterated.
+    private final Map<String, DirectoryNode> children = new HashMap<>();
+
+    /// Null unless this is the top of a tree.
+    private final Path top;
+
+    private Slot slot;
+
+    private DirectoryNode(Path top, Slot slot) {
+        this.top = top;
+        this.slot = slot;
+    }
+
+    /// The top of a tree, which never moves.
+    DirectoryNode(Path top) {
+        this(top, null);
+    }
+
+    Path path() {
+        return slot == null ? top : slot.path();
+    }
+
+    void moveTo(Slot target) {
+        slot.forget();
+        slot = target;
+        target.directory.children.put(target.name, this);
+    }
+
+    void forgetChildren() {
+        children.clear();
+    }
+}

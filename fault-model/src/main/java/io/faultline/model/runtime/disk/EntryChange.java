@@ -1,0 +1,38 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.model.runtime.disk.DirectoryNode.Slot;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// One atomic directory operation. A new entry comes from the attic of [DirectoryEntries], and a
+/// deleted or replaced one goes there, so every operation is one or two moves.
+///
+/// @param moves a replaced entry first
+/// @param report what to tell the user if it is lost
+record EntryChange(List<Move> moves, boolean renamesDirectory, List<DiskLoss.Change> report) {
+
+    /// @param inode the [DirectoryNode] of a directory; else a [io.faultline.jdk.Disk.Inode]
+    record Move(Object inode, Slot from, Slot to) {}
+
+    /// The file or directory that is created, renamed or deleted.
+    Object subject() {
+        return moves.getLast().inode;
+    }
+
+    /// Whether it changes an entry of a directory.
+    boolean isIn(Object directory) {
+        var move = moves.getLast();
+        return move.from.directory().equals(directory) || move.to.directory().equals(directory);
+    }
+
+    /// Two operations that share one of these cannot be reordered. All renames of directories do,
+    /// since a directory could otherwise end up inside itself.
+    List<Object> conflicts() {
+        var conflicts = new ArrayList<Object>(List.of(moves.getLast().from, moves.getLast().to));
+        if (renamesDirectory) {
+            conflicts.add(DirectoryNode.class);
+        }
+        return conflicts;
+    }
+}

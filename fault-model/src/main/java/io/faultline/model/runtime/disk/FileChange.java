@@ -1,0 +1,61 @@
+package io.faultline.model.runtime.disk;
+
+import java.util.Arrays;
+import java.util.List;
+
+/// An unsynced change to one file, with what is needed to undo it.
+///
+/// @param order its position among all changes on the disk
+/// @param from the first byte that it changes; for a resize, the new length
+/// @param to the end of these bytes; for a resize, the same as `from`
+/// @param size the length of the file before the change
+/// @param before the bytes that it replaced or cut off, perhaps without holes
+/// @param head the first bytes that a write wrote
+record FileChange(
+        Kind kind,
+        long order,
+        long time,
+        long from,
+        long to,
+        long size,
+        List<Extent> before,
+        byte[] head) {
+
+    enum Kind {
+        WRITE,
+        /// Stores to one memory-mapped page.
+        STORES,
+        RESIZE
+    }
+
+    record Extent(long from, byte[] bytes) {}
+
+    boolean isResize() {
+        return kind == Kind.RESIZE;
+    }
+
+    /// Whether it is a write that makes the file longer.
+    boolean grows() {
+        return kind == Kind.WRITE && to > size;
+    }
+
+    /// Whether it changes data in a range of bytes.
+    boolean overlaps(long first, long end) {
+        return !isResize() && from < end && to > first;
+    }
+
+    /// The part of this change in a range that it overlaps.
+    FileChange slice(long first, long end) {
+        if (first <= from && end >= to) {
+            return this;
+        }
+        long begin = Math.max(from, first);
+        long stop = Math.min(to, end);
+        var quoted =
+                Arrays.copyOfRange(
+                        head,
+                        (int) Math.min(head.length, begin - from),
+                        (int) Math.min(head.length, stop - from));
+        return new FileChange(kind, order, time, begin, stop, size, before, quoted);
+    }
+}

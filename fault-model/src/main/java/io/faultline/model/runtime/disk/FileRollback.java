@@ -1,0 +1,177 @@
+package io.faultline.model.runtime.disk;
+
+import static io.faultline.model.runtime.disk.SurvivingSectors.SECTOR;
+
+import io.faultline.model.runtime.disk.DiskLoss.ByteRange;
+import io.faultline.model.runtime.disk.DiskLoss.Filler;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Undoes the changes to one file that a power failure loses, the latest first.
+final class FileRollback {
+
+    private static final int BUFFER = 1 << 16;
+
+    /// A change that did not survive whole.
+    ///
+    /// @param lost empty for a resize
+    record Loss(FileChange change, List<ByteRange> lost, Filler filler, boolean syncFailed) {}
+
+    private record Pending(FileChange change, boolean syncFailed) {}
+
+    private final RealFile file;
+    private final PowerFailure failure;
+    private final List<Pending> latestFirst;
+    private final SurvivingSectors sectors;
+
+    /// No change to the length survives from this order on.
+    private final long firstLostLength;
+
+    private final List<FileChange> lostResizes;
+    private final long size;
+    private final Filler filler;
+
+    /// @param failed the changes whose fsync failed
+    /// @param lengthSynced the order up to which the length is durable
+    FileRollback(
+            RealFile file,
+            List<FileChange> dirty,
+            List<FileChange> failed,
+            long lengthSynced,
+            PowerFailure failure) {
+        this.file = file;
+        this.failure = failure;
+        this.latestFirst =
+                Stream.concat(
+                                dirty.stream().map(it -> new Pending(it, false)),
+                                failed.stream().map(it -> new Pending(it, true)))
+                        .sorted(Comparator.comparingLong(it -> it.change.order()))
+                        .toList()
+                        .reversed();
+        this.sectors =
+                SurvivingSectors.draw(
+                        dirty.stream().filter(it -> !it.isResize()).toList(), failure);
+        var resizes = dirty.stream().filter(FileChange::isResize).toList();
+        boolean isPosix = failure.model() == FileSystemModel.POSIX;
+        this.firstLostLength =
+                isPosix ? drawResize(resizes, lengthSynced, failure) : failure.firstLost();
+        this.lostResizes = resizes.stream().filter(it -> it.order() >= firstLostLength).toList();
+        this.size = survivingSize(lengthSynced);
+        this.filler =
+                isPosix && lostResizes.isEmpty() && failure.oneIn(2)
+                        ? Filler.GARBAGE
+                        : Filler.ZEROS;
+    }
+
+    private static long drawResize(List<FileChange> resizes, long synced, PowerFailure failure) {
+        var unsynced = resizes.stream().filter(it -> it.order() > synced).toList();
+        int kept = failure.losesAll() ? 0 : failure.random().nextInt(unsynced.size() + 1);
+        return kept < unsynced.size() ? unsynced.get(kept).order() : PowerFailure.NOTHING_LOST;
+    }
+
+    private long survivingSize(long lengthSynced) {
+        var stop = sectors.length();
+        long surviving = file.size();
+        for (var pending : latestFirst) {
+            var change = pending.change;
+            if (change.order() >= firstLostLength) {
+                surviving = change.isResize() || change.grows() ? change.size() : surviving;
+            } else if (change.isResize()
+                    || change.order() <= lengthSynced
+                    || change.order() < stop.order()) {
+                break;
+            } else if (change.grows()) {
+                surviving =
+                        Math.max(change.size(), change.order() == stop.order() ? stop.border() : 0);
+            }
+        }
+        return surviving;
+    }
+
+    /// @return the losses in the order of their changes
+    List<Loss> run() {
+        file.setSize(size);
+        // After a lost resize, writes survive only in blocks that the file had all along.
+        long stable =
+                lostResizes.stream()
+                        .mapToLong(it -> Math.min(it.from(), it.size()))
+                        .reduce(size, Math::min);
+        long truncated = Long.MAX_VALUE;
+        var losses = new ArrayList<Loss>();
+        for (var pending : latestFirst) {
+            var change = pending.change;
+            if (!change.isResize()) {
+                boolean followsLostResize =
+                        !lostResizes.isEmpty() && change.order() > lostResizes.getFirst().order();
+                var lost =
+                        lostBytes(
+                                pending,
+                                Math.min(change.to(), truncated),
+                                followsLostResize ? stable : size);
+                if (!lost.isEmpty()) {
+                    lost.forEach(range -> undo(change, range));
+                    var left = followsLostResize ? Filler.NONE : filler(change, lost);
+                    losses.add(new Loss(change, lost, left, pending.syncFailed));
+                }
+            } else if (change.order() >= firstLostLength) {
+                restore(change, 0, size);
+                losses.add(new Loss(change, List.of(), Filler.NONE, false));
+            } else {
+                truncated = Math.min(truncated, change.from());
+            }
+        }
+        return losses.reversed();
+    }
+
+    /// @param end bytes from here on were cut off by a later truncation that survives
+    /// @param limit bytes from here on are lost in any case
+    private List<ByteRange> lostBytes(Pending pending, long end, long limit) {
+        var lost = new ArrayList<ByteRange>(1);
+        long at = pending.change.from();
+        while (at < end) {
+            boolean isCertain = pending.syncFailed || at >= limit;
+            long next = isCertain ? end : Math.min(Math.min(end, limit), at - at % SECTOR + SECTOR);
+            if (isCertain || pending.change.order() >= sectors.firstLost(at)) {
+                boolean isAdjacent = !lost.isEmpty() && lost.getLast().end() == at;
+                long from = isAdjacent ? lost.removeLast().offset() : at;
+                lost.add(new ByteRange(from, next - from));
+            }
+            at = next;
+        }
+        return lost;
+    }
+
+    private Filler filler(FileChange change, List<ByteRange> lost) {
+        return lost.stream()
+                        .anyMatch(it ->
+                                Math.max(it.offset(), change.size()) < Math.min(it.end(), size))
+                ? filler
+                : Filler.NONE;
+    }
+
+    private void undo(FileChange change, ByteRange range) {
+        long end = Math.min(range.end(), size);
+        restore(change, range.offset(), end);
+        for (long at = Math.max(range.offset(), change.size()); at < end; at += BUFFER) {
+            var bytes = new byte[(int) Math.min(BUFFER, end - at)];
+            if (filler == Filler.GARBAGE) {
+                for (int i = 0; i < bytes.length; i++) {
+                    bytes[i] = (byte) failure.random().nextLong();
+                }
+            }
+            file.write(bytes, 0, at);
+        }
+    }
+
+    /// Puts back what a change replaced in a range.
+    private void restore(FileChange change, long from, long to) {
+        for (var extent : change.before()) {
+            int first = Math.clamp(from - extent.from(), 0, extent.bytes().length);
+            int end = Math.clamp(to - extent.from(), first, extent.bytes().length);
+            file.write(extent.bytes(), first, end, extent.from() + first);
+        }
+    }
+}

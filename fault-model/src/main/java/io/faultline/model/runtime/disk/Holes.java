@@ -1,0 +1,48 @@
+package io.faultline.model.runtime.disk;
+
+import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// The blocks of a file that have no space on the disk yet. The real file system cannot be asked,
+/// because its answer differs between machines.
+final class Holes {
+
+    /// From the first block of each hole to the block after it.
+    private final NavigableMap<Long, Long> blocks = new TreeMap<>();
+
+    /// The file's length has changed without any data being written.
+    void resized(long before, long after) {
+        long oldEnd = Math.ceilDiv(before, PAGE);
+        long newEnd = Math.ceilDiv(after, PAGE);
+        if (newEnd > oldEnd) {
+            blocks.put(oldEnd, newEnd);
+        } else {
+            remove(newEnd, Long.MAX_VALUE);
+        }
+    }
+
+    void written(long from, long to) {
+        remove(from / PAGE, Math.ceilDiv(to, PAGE));
+    }
+
+    private void remove(long first, long end) {
+        for (var hole = blocks.lowerEntry(end);
+                hole != null && hole.getValue() > first;
+                hole = blocks.lowerEntry(hole.getKey())) {
+            blocks.remove(hole.getKey());
+            if (hole.getValue() > end) {
+                blocks.put(end, hole.getValue());
+            }
+            if (hole.getKey() < first) {
+                blocks.put(hole.getKey(), first);
+            }
+        }
+    }
+
+    boolean overlap(long from, long to) {
+        var hole = blocks.lowerEntry(Math.ceilDiv(to, PAGE));
+        return hole != null && hole.getValue() > from / PAGE;
+    }
+}

@@ -1,0 +1,111 @@
+package io.faultline.model.runtime.disk;
+
+import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Decides which version of each sector of a file survives a power failure. A sector always holds
+/// what the page cache held at some instant: it loses one change and all later ones, or none.
+sealed interface SurvivingSectors {
+
+    /// A disk writes this many bytes atomically.
+    int SECTOR = 512;
+
+    /// The order of the first change that the sector with a given byte has lost.
+    long firstLost(long position);
+
+    /// The same for the length of the file.
+    InOrder length();
+
+    /// @param changes the unsynced changes to the file's data, in order
+    static SurvivingSectors draw(List<FileChange> changes, PowerFailure failure) {
+        if (failure.losesAll()) {
+            return new InOrder(0, 0);
+        }
+        // The order of stores to different mapped pages is unknown.
+        boolean isMapped = changes.stream().anyMatch(it -> it.kind() == FileChange.Kind.STORES);
+        return isMapped || failure.oneIn(2)
+                ? AnyOrder.draw(changes, failure)
+                : InOrder.draw(changes, failure);
+    }
+
+    /// Writeback went in the order of the writes, and stopped in one of them.
+    ///
+    /// @param order that of the write
+    /// @param border where it is torn; 0 if all of it is lost
+    record InOrder(long order, long border) implements SurvivingSectors {
+
+        static InOrder draw(List<FileChange> changes, PowerFailure failure) {
+            int kept = failure.random().nextInt(changes.size() + 1);
+            if (kept == changes.size()) {
+                return new InOrder(PowerFailure.NOTHING_LOST, 0);
+            }
+            var torn = changes.get(kept);
+            long first = torn.from() / SECTOR;
+            long sectors = Math.ceilDiv(torn.to(), SECTOR) - first;
+            int stay = failure.random().nextInt((int) Math.min(sectors, Integer.MAX_VALUE));
+            return new InOrder(torn.order(), stay == 0 ? 0 : (first + stay) * SECTOR);
+        }
+
+        @Override
+        public long firstLost(long position) {
+            return position < border ? order + 1 : order;
+        }
+
+        @Override
+        public InOrder length() {
+            return this;
+        }
+    }
+
+    /// Each page, and the length, was written back at a time of its own.
+    ///
+    /// @param pages looked up by number, never iterated
+    record AnyOrder(Map<Long, Page> pages, InOrder length) implements SurvivingSectors {
+
+        private static final int ALL_SECTORS = (1 << PAGE / SECTOR) - 1;
+
+        private static final class Page {
+            private int changes;
+            private long firstLost;
+
+            /// One bit for each sector that has the latest version nevertheless.
+            private int current;
+        }
+
+        static AnyOrder draw(List<FileChange> changes, PowerFailure failure) {
+            int rarity = failure.oneIn(4) ? 16 : 2;
+            var pages = new HashMap<Long, Page>();
+            for (var change : changes) {
+                for (long number = change.from() / PAGE; number * PAGE < change.to(); number++) {
+                    var page = pages.computeIfAbsent(number, _ -> page(failure, rarity));
+                    if (failure.oneIn(++page.changes)) { // Reservoir sampling.
+                        page.firstLost = change.order();
+                    }
+                }
+            }
+            var growth = changes.stream().filter(FileChange::grows).toList();
+            return new AnyOrder(
+                    pages, InOrder.draw(failure.oneIn(2) ? growth : List.of(), failure));
+        }
+
+        private static Page page(PowerFailure failure, int rarity) {
+            var page = new Page();
+            if (!failure.oneIn(rarity)) {
+                page.current = ALL_SECTORS;
+            } else if (failure.oneIn(4)) {
+                page.current = failure.random().nextInt(ALL_SECTORS);
+            }
+            return page;
+        }
+
+        @Override
+        public long firstLost(long position) {
+            var page = pages.get(position / PAGE);
+            int sector = (int) (position % PAGE / SECTOR);
+            return (page.current >> sector & 1) == 0 ? page.firstLost : PowerFailure.NOTHING_LOST;
+        }
+    }
+}

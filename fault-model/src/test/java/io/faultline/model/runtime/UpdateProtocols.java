@@ -1,0 +1,214 @@
+package io.faultline.model.runtime;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Classic ways to update files, each with a defect or without. At every start, a program prints
+/// `defect` if it finds its files inconsistent, then updates them and prints `done`.
+final class UpdateProtocols {
+
+    static final List<String> FILES = List.of("state", "promised", "log", "other/file");
+
+    private static final int PAGE = 4096;
+    private static final Path STATE = Path.of("state");
+    private static final Path NEXT = Path.of("next");
+    private static final Path PROMISED = Path.of("promised");
+    private static final Path LOG = Path.of("log");
+
+    private UpdateProtocols() {}
+
+    private static void check(boolean isConsistent) {
+        if (!isConsistent) {
+            System.out.println("defect");
+        }
+    }
+
+    private static String version() {
+        return "%020d".formatted(System.currentTimeMillis());
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (var file = FileChannel.open(path)) {
+            file.force(true);
+        }
+    }
+
+    private static void done() {
+        System.out.println("done");
+    }
+
+    /// Checks that the last promised version is there, and promises the next.
+    private static String promise() throws IOException {
+        check(Files.readString(STATE).equals(Files.readString(PROMISED)));
+        var version = version();
+        Files.writeString(PROMISED, version, WRITE, DSYNC);
+        return version;
+    }
+
+    private static long read(FileChannel file, long position) throws IOException {
+        var bytes = ByteBuffer.allocate(Long.BYTES);
+        file.read(bytes, position);
+        return bytes.getLong(0);
+    }
+
+    private static FileChannel twoPages() throws IOException {
+        var file = FileChannel.open(Path.of("pages"), CREATE, READ, WRITE);
+        if (file.size() == 0) {
+            file.write(ByteBuffer.allocate(2 * PAGE));
+            file.force(true);
+        }
+        return file;
+    }
+
+    /// Writes a record, then a header that refers to it.
+    static class Header {
+        public static void main(String[] args) throws IOException {
+            try (var file = twoPages()) {
+                check(read(file, 0) <= read(file, PAGE));
+                var version = ByteBuffer.allocate(Long.BYTES).putLong(System.currentTimeMillis());
+                file.write(version.flip(), PAGE);
+                if (args[0].equals("sync")) {
+                    file.force(false);
+                }
+                file.write(version.flip(), 0);
+            }
+            done();
+        }
+    }
+
+    /// Changes two pages, and syncs the first or both in a way that takes a range.
+    static class Range {
+        public static void main(String[] args) throws IOException {
+            try (var file = twoPages()) {
+                check(read(file, 0) == read(file, PAGE));
+                long version = System.currentTimeMillis();
+                var memory = file.map(MapMode.READ_WRITE, 0, 2 * PAGE);
+                memory.putLong(0, version).putLong(PAGE, version);
+                int length = Integer.parseInt(args[1]);
+                if (args[0].equals("msync")) {
+                    memory.force(0, length);
+                } else {
+                    var bytes = new byte[length];
+                    memory.get(0, bytes);
+                    Files.write(Path.of("pages"), bytes, WRITE, DSYNC);
+                }
+            }
+            done();
+        }
+    }
+
+    /// Stores to a mapped page, then writes to the same sector. Linux writes back both or neither.
+    static class SameSector {
+        public static void main(String[] args) throws IOException {
+            try (var file = twoPages()) {
+                int position = Integer.parseInt(args[0]);
+                check(read(file, 0) >= read(file, position));
+                long version = System.currentTimeMillis();
+                file.map(MapMode.READ_WRITE, 0, 2 * PAGE).putLong(0, version);
+                file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, version), position);
+            }
+            done();
+        }
+    }
+
+    /// Takes every byte of its log to be one that it wrote.
+    static class Append {
+        public static void main(String[] args) throws IOException {
+            check(Files.readString(LOG).indexOf(0) < 0);
+            Files.writeString(LOG, version(), APPEND);
+            if (args[0].equals("sync")) {
+                sync(LOG);
+            }
+            done();
+        }
+    }
+
+    /// Replaces its state every few milliseconds.
+    static class Replace {
+        public static void main(String[] args) throws Exception {
+            check(Files.exists(STATE) && Files.readString(STATE).matches("\\d+"));
+            for (int i = 0; ; i++) {
+                switch (args[0]) {
+                    case "in place" -> Files.writeString(STATE, version());
+                    case "unsynced" ->
+                            Files.move(Files.writeString(NEXT, version()), STATE, ATOMIC_MOVE);
+                    default -> {
+                        sync(Files.writeString(NEXT, version()));
+                        Files.move(
+                                NEXT,
+                                STATE,
+                                args[0].equals("atomic") ? ATOMIC_MOVE : REPLACE_EXISTING);
+                    }
+                }
+                if (i == 0) {
+                    done();
+                }
+                Thread.sleep(19);
+            }
+        }
+    }
+
+    /// Renames a new state into place, and then syncs what the argument names.
+    static class Rename {
+        public static void main(String[] args) throws IOException {
+            sync(Files.writeString(NEXT, promise()));
+            Files.move(NEXT, STATE, ATOMIC_MOVE);
+            if (args[0].equals("appended")) {
+                sync(Files.writeString(LOG, "x", APPEND));
+            } else {
+                sync(Path.of(args[0]));
+            }
+            done();
+        }
+    }
+
+    /// Creates two files, and takes the second to prove the first.
+    static class Marker {
+        public static void main(String[] args) throws IOException {
+            check(Files.exists(Path.of("data")) || !Files.exists(Path.of("marker")));
+            Files.deleteIfExists(Path.of("marker"));
+            Files.deleteIfExists(Path.of("data"));
+            sync(Path.of("."));
+            Files.createFile(Path.of("data"));
+            if (args[0].equals("sync")) {
+                sync(Path.of("."));
+            }
+            Files.createFile(Path.of("marker"));
+            done();
+        }
+    }
+
+    /// Repeats a failed fsync, with or without the write before it.
+    static class Retry {
+        public static void main(String[] args) throws Exception {
+            var version = promise();
+            Thread.sleep(20);
+            Files.writeString(STATE, version, WRITE);
+            try {
+                sync(STATE);
+            } catch (IOException e) {
+                Thread.sleep(20);
+                if (args[0].equals("rewrite")) {
+                    Files.writeString(STATE, version, WRITE);
+                }
+                sync(STATE);
+                if (Files.readString(STATE).equals(version)) {
+                    done();
+                }
+            }
+        }
+    }
+}
