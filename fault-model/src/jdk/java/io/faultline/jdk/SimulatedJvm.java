@@ -508,6 +508,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
             }
             waiting.handOver(); // For its step goes on only when it has waited.
             staying.stay.await();
+            if (isOver) {
+                platform.stay().await(); // The process has ended meanwhile; nothing ends this wait.
+            }
             return null;
         });
     }
