@@ -167,6 +167,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         release();
         ALL.forEach(jvm -> LeftThreads.empty(jvm.threads()));
         ALL.clear();
+        STAYING.clear();
         ProgramThreads.forget();
         PreemptionPoints.reset();
         ProgramManagement.forget();
@@ -323,7 +324,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     ///
     /// @param time in seconds since 1970
     public boolean isReal(long time) {
-        return time >= BEGAN;
+        return time - ProgramProcess.startDateOffset() >= BEGAN;
     }
 
     /// How long it has run, by its clock.
