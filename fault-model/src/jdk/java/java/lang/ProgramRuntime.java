@@ -1,7 +1,7 @@
 package java.lang;
 
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.Refusal;
+import io.faultline.jdk.natives.JniLibraries;
 
 import java.io.FileNames;
 import java.util.concurrent.locks.LockSupport;
@@ -82,21 +82,25 @@ public final class ProgramRuntime {
         }
     }
 
-    /// Native code of a program would see the machine as it is. Libraries that have some to be
-    /// faster go on without.
     @InPlaceOf(Runtime.class)
     public static void loadLibrary0(Runtime runtime, Class<?> by, String name) {
-        if (ProgramThreads.jvm() != null && by.getClassLoader() != null) {
-            throw new UnsatisfiedLinkError(Refusal.NATIVE + name);
+        var jvm = ProgramThreads.jvm();
+        if (jvm == null || by.getClassLoader() == null) {
+            runtime.loadLibrary0(by, name);
+        } else if (by.getClassLoader().findLibrary(name) instanceof String file) {
+            JniLibraries.load(jvm, by, file);
+        } else {
+            JniLibraries.loadByName(jvm, by, name);
         }
-        runtime.loadLibrary0(by, name);
     }
 
     @InPlaceOf(Runtime.class)
     public static void load0(Runtime runtime, Class<?> by, String file) {
-        if (ProgramThreads.jvm() != null && by.getClassLoader() != null) {
-            throw new UnsatisfiedLinkError(Refusal.NATIVE + file);
+        var jvm = ProgramThreads.jvm();
+        if (jvm == null || by.getClassLoader() == null || !file.startsWith("/")) {
+            runtime.load0(by, file); // It rejects a relative path.
+        } else {
+            JniLibraries.load(jvm, by, file);
         }
-        runtime.load0(by, file);
     }
 }

@@ -4,9 +4,6 @@ package io.faultline.jdk;
 /// does.
 public final class Refusal {
 
-    /// In front of the name of a library.
-    public static final String NATIVE = "native code cannot run in virtual time: ";
-
     private static final StackWalker FRAMES = StackWalker.getInstance();
 
     private Refusal() {}
@@ -48,7 +45,12 @@ public final class Refusal {
 
     private static String remedy(String method) {
         if (method.startsWith("java.lang.Process")) {
-            return "declare that process as another entry of programs, or turn off the feature";
+            return ProgramProcess.launch() == null
+                    ? "run the code under 'programs', where subprocesses are simulated"
+                    : "a program can only look up its own process, so avoid the call";
+        }
+        if (method.startsWith("a thread")) {
+            return "turn off the feature that starts it, such as Flight Recorder or AWT";
         }
         if (method.startsWith("sun.nio.ch.UnixDomain")) {
             return "use a TCP socket on localhost instead";

@@ -1,5 +1,7 @@
 package io.faultline.jdk;
 
+import io.faultline.jdk.natives.NativeProcess;
+
 import jdk.internal.vm.ThreadStacks;
 
 import sun.nio.ch.Descriptors;
@@ -184,6 +186,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Frees the memory of programs that are over.
     private static void release() {
         ALL.removeIf(jvm -> jvm.isOver && jvm.letsGo());
+        NativeProcess.release();
     }
 
     private boolean letsGo() {

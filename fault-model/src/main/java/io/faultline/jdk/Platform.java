@@ -75,6 +75,9 @@ public interface Platform {
     /// Its environment variables.
     Map<String, String> environment();
 
+    /// The native code that it may use.
+    NativeCode nativeCode();
+
     /// Its network.
     Sockets sockets();
 

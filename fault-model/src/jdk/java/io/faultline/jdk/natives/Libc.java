@@ -224,7 +224,7 @@ public final class Libc {
 
     /// Reads a clock of linux/time.h, in nanoseconds.
     private static long clock(NativeProcess process, int id) {
-        long monotonic = Clocks.nanoTime(); // Takes time, so that a polling loop ends.
+        long monotonic = Clocks.readNanoTime(); // Takes time, so that a polling loop ends.
         return switch (id) {
             case 0, 5 -> process.jvm().epochNanos(); // CLOCK_REALTIME, and its coarse form
             case 2, 3 -> process.jvm().age(); // the CPU time of the process or thread

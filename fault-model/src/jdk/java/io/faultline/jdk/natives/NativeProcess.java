@@ -9,8 +9,10 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The state that the simulated C library keeps for one process.
 public final class NativeProcess {
@@ -21,6 +23,7 @@ public final class NativeProcess {
     private final SimulatedJvm jvm;
     private final NativeHeap heap = new NativeHeap();
     private final NativeFiles files = new NativeFiles(this);
+    private final Set<String> called = new HashSet<>();
     private final Map<String, Long> constants = new HashMap<>();
 
     /// One cell serves all threads: no other thread runs between a call's return and the next call.
@@ -59,6 +62,12 @@ public final class NativeProcess {
 
     /// Calls a function of [Libc]. If it fails, the result is -1 and `errno` is set.
     long call(String function, long... arguments) {
+        if (Libc.isReported(function) && called.add(function)) {
+            jvm.outside(() -> {
+                jvm.platform().nativeCode().simulated(function);
+                return null;
+            });
+        }
         try {
             return Libc.function(function).call(this, arguments);
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Folder;
+import io.faultline.jdk.NativeCode;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.Sockets;
 import io.faultline.kernel.PostedEvent;
@@ -224,6 +225,11 @@ public final class NodePlatform implements Platform {
     @Override
     public Map<String, String> environment() {
         return command.environment();
+    }
+
+    @Override
+    public NativeCode nativeCode() {
+        return new NativeCodeObserver(command);
     }
 
     @Override

@@ -242,6 +242,7 @@ class LibcTest {
         public static void main(String[] args) throws IOException {
             var linker = Linker.nativeLinker();
             var nothing = MethodHandles.empty(MethodType.methodType(void.class));
+            Files.writeString(Path.of("/libtext.so"), "not a library");
             System.out.println(linker.defaultLookup().find("socket"));
             List<Runnable> attempts =
                     List.of(
@@ -249,7 +250,9 @@ class LibcTest {
                             () -> SymbolLookup.libraryLookup("libm.so.6", Arena.global()),
                             () ->
                                     linker.upcallStub(
-                                            nothing, FunctionDescriptor.ofVoid(), Arena.global()));
+                                            nothing, FunctionDescriptor.ofVoid(), Arena.global()),
+                            () -> System.loadLibrary("absent"),
+                            () -> System.load("/libtext.so"));
             for (var attempt : attempts) {
                 try {
                     attempt.run();
@@ -267,6 +270,8 @@ class LibcTest {
                         line -> assertThat(line).isEqualTo("Optional.empty"),
                         line -> assertThat(line).contains("NoSuchElement", "socket", "do without"),
                         line -> assertThat(line).contains("IllegalArgument", "libm", "do without"),
-                        line -> assertThat(line).contains("UnsupportedOperation", "do without"));
+                        line -> assertThat(line).contains("UnsupportedOperation", "do without"),
+                        line -> assertThat(line).contains("UnsatisfiedLink", "java.library.path"),
+                        line -> assertThat(line).contains("UnsatisfiedLink", "ELF"));
     }
 }

@@ -4,6 +4,7 @@ import io.faultline.jdk.GuestJvm;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
+import io.faultline.model.runtime.NativeCodeObserver;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
@@ -47,6 +48,11 @@ record RunJob(
     @Override
     public SimulationOutput run(Consumer<Running> watcher) {
         return run(watcher, Stops.none());
+    }
+
+    @Override
+    public boolean hasSpentJvm() {
+        return NativeCodeObserver.isJvmSpent();
     }
 
     /// The same run up to and including a time.

@@ -40,6 +40,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                 .ifPresent(judgements::add);
         scenario.clients()
                 .ifPresent(it -> judgements.addAll(new ClientJudge(it, trace).judge(isComplete)));
+        NativeCodeNote.of(trace).ifPresent(judgements::add);
         if (isComplete) {
             scenario.programs().ifPresent(programs -> judgements.addAll(unstarted(programs)));
         }

@@ -11,4 +11,9 @@ public interface Job<T> {
     ///
     /// @param watcher is told of the simulation that the job is about, when that begins
     T run(Consumer<Running> watcher);
+
+    /// Whether the JVM that has just done this job should be replaced. Called in that JVM.
+    default boolean hasSpentJvm() {
+        return false;
+    }
 }

@@ -29,7 +29,9 @@ final class JobMain {
     }
 
     /// What has come of a job: a value, or what was thrown.
-    record Done(Object what, boolean isThrown) {
+    ///
+    /// @param isLast whether the JVM should get no more jobs
+    record Done(Object what, boolean isThrown, boolean isLast) {
 
         @SuppressWarnings("unchecked") // The other side knows what it has asked for.
         <T> T value() {
@@ -71,9 +73,9 @@ final class JobMain {
     private void work(Job<?> job) throws IOException {
         Done done;
         try {
-            done = new Done(job.run(this::watch), false);
+            done = new Done(job.run(this::watch), false, job.hasSpentJvm());
         } catch (RuntimeException | Error e) {
-            done = new Done(Wire.sendable(e), true);
+            done = new Done(Wire.sendable(e), true, true);
         }
         synchronized (this) { // after which nothing is said of its progress
             running = null;

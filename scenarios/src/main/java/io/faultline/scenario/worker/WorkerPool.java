@@ -42,8 +42,9 @@ public final class WorkerPool {
             boolean isNew = jvm.isNew();
             boolean isFree = false;
             try {
-                T value = jvm.run(job, watcher).value();
-                isFree = isOver.test(value) && !isShort.test(value);
+                var done = jvm.run(job, watcher);
+                T value = done.value();
+                isFree = !done.isLast() && isOver.test(value) && !isShort.test(value);
                 if (isNew || !isShort.test(value)) {
                     return value;
                 }

@@ -49,6 +49,20 @@ class WorkerPoolTest {
         }
     }
 
+    /// Spends its JVM the second time.
+    private record Wearing() implements Job<Integer> {
+
+        @Override
+        public Integer run(Consumer<Running> watcher) {
+            return new Counting().run(watcher);
+        }
+
+        @Override
+        public boolean hasSpentJvm() {
+            return Counting.done == 2;
+        }
+    }
+
     private record Begun() implements Running {
 
         @Override
@@ -90,5 +104,17 @@ class WorkerPoolTest {
 
     private static int count(WorkerPool jvms, boolean isShort) {
         return jvms.run(new Counting(), _ -> {}, _ -> true, _ -> isShort);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aSpentJvmIsReplaced() {
+        var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var counts = new ArrayList<Integer>();
+        for (int i = 0; i < 3; i++) {
+            counts.add(jvms.run(new Wearing(), _ -> {}, _ -> true, _ -> false));
+        }
+        assertThat(counts).containsExactly(1, 2, 1);
     }
 }

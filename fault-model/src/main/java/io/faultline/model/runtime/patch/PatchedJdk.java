@@ -69,6 +69,7 @@ public final class PatchedJdk {
                         NativeMethods.class,
                         AccessWidener.class,
                         CallRedirector.class,
+                        CollectionHooks.class,
                         Replacements.class)) {
             for (var member : type.getNestMembers()) {
                 var file = "/" + member.getName().replace('.', '/') + ".class";

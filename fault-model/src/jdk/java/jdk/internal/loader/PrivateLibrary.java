@@ -1,0 +1,55 @@
+package jdk.internal.loader;
+
+import jdk.internal.access.SharedSecrets;
+import jdk.internal.ref.CleanerFactory;
+
+import java.util.function.ToLongFunction;
+
+/// One process's copy of a JNI library. The JVM unloads it when its class loader is collected.
+public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
+
+    private final ToLongFunction<String> replacements;
+
+    private PrivateLibrary(Class<?> caller, String copy, ToLongFunction<String> replacements) {
+        super(caller, copy, false);
+        this.replacements = replacements;
+    }
+
+    private static NativeLibraries librariesOf(Class<?> caller) {
+        return SharedSecrets.getJavaLangAccess().nativeLibrariesFor(caller.getClassLoader());
+    }
+
+    /// Whether the loader of a class has the library that the program calls `file`.
+    public static boolean isLoaded(Class<?> caller, String file) {
+        return librariesOf(caller).libraries.containsKey(file);
+    }
+
+    /// Loads a copy. Its `JNI_OnLoad` runs on the calling thread, since it initialises classes of
+    /// the program.
+    ///
+    /// @param file the original, as the program names it
+    /// @param copy the real path of the copy
+    /// @param replacements gives the address to use instead of a JNI function, or 0
+    public static void load(
+            Class<?> caller, String file, String copy, ToLongFunction<String> replacements) {
+        NativeLibraries.NativeLibraryImpl library = new PrivateLibrary(caller, copy, replacements);
+        NativeLibraries.NativeLibraryContext.push(library);
+        try {
+            NativeLibraries.load(library, copy, false, true);
+        } finally {
+            NativeLibraries.NativeLibraryContext.pop();
+        }
+        librariesOf(caller).libraries.put(file, library);
+        ProgramThreads.outside(() -> {
+            NativeLibraries.loadedLibraryNames.add(copy);
+            return CleanerFactory.cleaner().register(caller.getClassLoader(), library.unloader());
+        });
+    }
+
+    @Override
+    public long find(String name) {
+        long address = super.find(name);
+        long replacement = address == 0 ? 0 : replacements.applyAsLong(name);
+        return replacement == 0 ? address : replacement;
+    }
+}

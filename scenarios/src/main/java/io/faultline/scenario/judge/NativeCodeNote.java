@@ -1,0 +1,40 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// Reports which native code of a run was real, and which was simulated.
+public final class NativeCodeNote {
+
+    private NativeCodeNote() {}
+
+    /// Returns a check that holds, unless no program used native code.
+    public static Optional<Judgement> of(Trace trace) {
+        var real = new TreeSet<String>();
+        var simulated = new TreeSet<String>();
+        trace.all(NativeCodeUsed.class)
+                .forEach(used -> (used.simulated() ? simulated : real).add(used.name()));
+        var parts = new ArrayList<String>();
+        if (!real.isEmpty()) {
+            parts.add("real JNI libraries: " + String.join(", ", real));
+        }
+        if (!simulated.isEmpty()) {
+            parts.add("simulated C functions: " + String.join(", ", simulated));
+        }
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Judgement(
+                                "native code",
+                                Concern.COVERAGE,
+                                Answer.HELD,
+                                String.join("; ", parts)));
+    }
+}
