@@ -44,6 +44,7 @@ public final class NodePlatform implements Platform {
     private final Folder folder;
     private final long stepTakes;
     private final long nanoTimeOrigin;
+    private final long startDate;
     private final boolean isSlowed;
     private final RandomStream chance;
     private final RandomStream order;
@@ -83,6 +84,7 @@ public final class NodePlatform implements Platform {
         this.disk = disk;
         this.stepTakes = command.stepTime().toNanos();
         this.nanoTimeOrigin = guest.host().nanoTimeOrigin();
+        this.startDate = guest instanceof JavaProcess process ? process.startDate() : BEGINNING;
         this.isSlowed = disk != null; // A part of a service counts its tasks instead.
         this.folder =
                 disk != null
@@ -148,7 +150,7 @@ public final class NodePlatform implements Platform {
 
     @Override
     public long epochNanos() {
-        return BEGINNING + guest.host().clock().read();
+        return startDate + guest.host().clock().read();
     }
 
     @Override
