@@ -157,7 +157,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         var jvm = new SimulatedJvm(platform, loader);
         release();
         ALL.add(jvm);
-        var thread = new ProgramThread(jvm, main, "main");
+        var thread = new ProgramThread(jvm, JmxAgent.before(main, platform), "main");
         thread.setContextClassLoader(loader);
         thread.start();
         return jvm;

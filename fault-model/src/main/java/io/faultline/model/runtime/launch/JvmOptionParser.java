@@ -121,8 +121,7 @@ final class JvmOptionParser {
                             "--illegal-access=",
                             "--illegal-native-access=",
                             "--sun-misc-unsafe-memory-access=",
-                            "-Djava.system.class.loader="),
-                    new Rule("the JMX agent is not started", "-Dcom.sun.management.jmxremote"));
+                            "-Djava.system.class.loader="));
 
     private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();

@@ -37,6 +37,7 @@ final class InstalledJdk {
                     "java.xml",
                     "jdk.httpserver",
                     "jdk.management",
+                    "jdk.management.agent",
                     "jdk.naming.dns",
                     "jdk.naming.rmi",
                     "jdk.security.auth",

@@ -68,7 +68,6 @@ class JvmOptionsTest {
         "-Xmx2g, share one JVM",
         "-XX:+UseZGC, share one JVM",
         "-Xlog:gc*, share one JVM",
-        "-Dcom.sun.management.jmxremote.port=9010, JMX agent",
         "--add-opens=java.base/java.noi=ALL-UNNAMED, no such package",
         "--add-opens=java.base/java.nio=io.netty.common, must be ALL-UNNAMED"
     })

@@ -1,0 +1,68 @@
+package io.faultline.jdk;
+
+import java.lang.reflect.Opened;
+import java.util.Map;
+
+/// Starts the JDK's remote JMX agent before `main`, as the JVM does for the
+/// `com.sun.management.jmxremote.port` property.
+public final class JmxAgent {
+
+    private static final String PORT = "com.sun.management.jmxremote.port";
+    private static final String CONFIG_FILE = "com.sun.management.config.file";
+
+    private JmxAgent() {}
+
+    /// Returns the task of a process's main thread.
+    static Runnable before(Runnable main, Platform platform) {
+        var properties = platform.properties();
+        if (!properties.containsKey(PORT) && !properties.containsKey(CONFIG_FILE)) {
+            return main;
+        }
+        return () -> {
+            start();
+            main.run();
+        };
+    }
+
+    private static void start() {
+        try {
+            var bootstrap = Opened.type("sun.management.jmxremote.ConnectorBootstrap");
+            var agent = Opened.type("jdk.internal.agent.Agent");
+            var settings =
+                    System.getProperty(CONFIG_FILE) == null
+                            ? System.getProperties()
+                            : Opened.call(agent, "loadManagementProperties");
+            if (((Map<?, ?>) settings).get(PORT) instanceof String port) {
+                Opened.call(bootstrap, "startRemoteConnectorServer", port, settings);
+            }
+        } catch (AssertionError wrapper) {
+            throw failure(wrapper.getCause());
+        }
+    }
+
+    /// The agent's own errors have a resource key instead of a message.
+    private static IllegalStateException failure(Throwable cause) {
+        var why = cause.toString();
+        if (cause.getClass().getSimpleName().equals("AgentConfigurationError")) {
+            var agent = Opened.type("jdk.internal.agent.Agent");
+            var key = (String) Opened.callOn(cause, "getError");
+            why = (String) Opened.call(agent, "getText", key);
+            if (!key.endsWith("set")) { // For "not set" errors, getParams throws.
+                why += ": " + String.join(" ", (String[]) Opened.callOn(cause, "getParams"));
+            }
+        }
+        return new IllegalStateException("the JMX agent cannot start: " + why, cause);
+    }
+
+    /// The address would be published in the real JVM's performance counters.
+    @InPlaceOf(type = "jdk.internal.agent.ConnectorAddressLink", forPrograms = true)
+    public static void exportRemote(Map<String, String> properties) {
+        // No tool can attach to a simulated process.
+    }
+
+    /// A simulated host has one user, so no other can read a password file.
+    @InPlaceOf(type = "jdk.internal.agent.FileSystemImpl", forPrograms = true)
+    public static boolean isAccessUserOnly0(String path) {
+        return true;
+    }
+}
