@@ -1,8 +1,11 @@
 package java.net;
 
+import io.faultline.jdk.Address;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.Sockets;
+
+import sun.nio.ch.BlockingCall;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -47,11 +50,23 @@ public final class NameCalls {
     }
 
     private static int query(String name) throws UnknownHostException {
+        boolean isLocal =
+                name.equalsIgnoreCase("localhost") || name.equalsIgnoreCase(platform().hostName());
+        if (!isLocal && !dnsAnswers()) {
+            throw new UnknownHostException(name + ": Temporary failure in name resolution");
+        }
         int host = platform().sockets().lookup(name);
         if (host == Sockets.UNKNOWN) {
             throw new UnknownHostException(name + ": Name or service not known");
         }
         return host;
+    }
+
+    /// Waits for a DNS query, and returns whether it has succeeded.
+    private static boolean dnsAnswers() {
+        var sockets = platform().sockets();
+        BlockingCall.take(ProgramThreads.outside(sockets::beginQuery));
+        return ProgramThreads.outside(sockets::endQuery);
     }
 
     /// `getnameinfo`.
@@ -68,7 +83,9 @@ public final class NameCalls {
             }
         }
         var sockets = platform().sockets();
-        var name = ProgramThreads.outside(() -> sockets.name(host));
+        boolean isLocal = Address.isLoopback(host) || host == sockets.address();
+        var name =
+                isLocal || dnsAnswers() ? ProgramThreads.outside(() -> sockets.name(host)) : null;
         if (name == null) {
             throw new UnknownHostException();
         }

@@ -23,4 +23,11 @@ public interface Sockets {
 
     /// The name of an address; null if it has none.
     String name(int address);
+
+    /// Starts a DNS query, and returns how long the caller must wait for it, in nanoseconds.
+    long beginQuery();
+
+    /// Ends a DNS query, and returns whether the server has answered. If so, [#lookup] or [#name]
+    /// gives the answer.
+    boolean endQuery();
 }

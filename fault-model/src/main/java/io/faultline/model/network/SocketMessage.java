@@ -16,6 +16,9 @@ public sealed interface SocketMessage extends Message {
         return NONE;
     }
 
+    /// The IPv4 address of the destination.
+    int to();
+
     /// What a segment says beside its data.
     enum Flag {
         NONE,

@@ -24,7 +24,9 @@ public sealed interface SocketObserved extends OfPart {
             implements SocketObserved, Traffic {}
 
     /// @param port the one of the two that was connected to
-    @Definition("a program's TCP connection to another node is refused, is reset or times out")
+    @Definition(
+            "a program's TCP connection to another node is refused, is reset, times out or finds no"
+                    + " route")
     @Sentence(
             about = STATUS,
             value = "the connection from {node} to {peer} (port {port}) fails: {why}")
@@ -41,6 +43,19 @@ public sealed interface SocketObserved extends OfPart {
             value = "{to} has received {size} from {from} (port {port}) without replying")
     record BytesReceived(NodeId from, NodeId to, int port, Bytes size) implements SocketObserved {}
 
+    /// @param port the one of the two that was connected to
+    /// @param fault the kind of the fault
+    @Definition("a fault first resets, drops or delays packets of a single TCP connection")
+    @Sentence(
+            about = STATUS,
+            value = "{fault} hits the connection between {node} and {peer} (port {port})")
+    record ConnectionDisrupted(NodeId node, NodeId peer, int port, String fault)
+            implements SocketObserved {}
+
+    @Definition("a host has restarted with a new IP address")
+    @Sentence(about = STATUS, value = "{node} has the new address {address}")
+    record AddressChanged(NodeId node, String address) implements SocketObserved {}
+
     /// Why a connection is of no use.
     enum Failure {
         /// No program listens on the port.
@@ -48,6 +63,8 @@ public sealed interface SocketObserved extends OfPart {
         /// The other node knows of no such connection any more, or does not want it.
         RESET,
         /// No answer came.
-        TIMED_OUT
+        TIMED_OUT,
+        /// The other node no longer has the address.
+        UNREACHABLE
     }
 }

@@ -18,6 +18,7 @@ import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.disk.RootDirectory;
 import io.faultline.model.runtime.net.HostsFile;
+import io.faultline.model.runtime.net.NetworkStack;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class NodePlatform implements Platform {
     public NodePlatform(
             Guest guest,
             ProcessSpec command,
-            Sockets sockets,
+            NetworkStack sockets,
             BiConsumer<byte[], Boolean> printed,
             IntConsumer ended) {
         this(guest, command, sockets, null, printed, ended);
@@ -72,7 +73,7 @@ public final class NodePlatform implements Platform {
     NodePlatform(
             Guest guest,
             ProcessSpec command,
-            Sockets sockets,
+            NetworkStack sockets,
             ProgramDisk disk,
             BiConsumer<byte[], Boolean> printed,
             IntConsumer ended) {
@@ -93,6 +94,9 @@ public final class NodePlatform implements Platform {
                                 .map(root ->
                                         new RootDirectory(root.toString(), command.classPath()))
                                 .orElse(null);
+        if (disk != null) {
+            disk.setHosts(sockets.hosts()); // An address may have changed.
+        }
         this.chance = Kronos.random("program/" + guest);
         this.order = Kronos.random("threads/" + guest);
     }

@@ -38,7 +38,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What every kind of fault promises, in a system in which all goes on at once. A new kind needs an
-/// example here, which takes effect within twenty seconds.
+/// example here, which takes effect within twenty seconds. A [ProgramFault] is tested with programs
+/// instead, in `runtime.net`.
 @Tag("precision")
 class EveryFaultTest {
 
@@ -153,6 +154,7 @@ class EveryFaultTest {
                         Stream.of(Fault.class.getPermittedSubclasses())
                                 .filter(Class::isRecord)
                                 .filter(kind -> !LIES.contains(kind))
+                                .filter(kind -> !ProgramFault.class.isAssignableFrom(kind))
                                 .toList());
     }
 

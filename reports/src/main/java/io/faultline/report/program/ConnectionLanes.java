@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.Observed.MessageDropped;
+import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.MessagesArrived;
 import io.faultline.report.program.Lane.Mark;
@@ -42,6 +43,9 @@ final class ConnectionLanes {
         pairs.traffic.forEach(pairs::draw);
         LinkCut.in(run).forEach(pairs::cut);
         run.trace().only(MessageDropped.class, ConnectionFailed.class).forEach(pairs::failed);
+        for (var entry : run.trace().only(ConnectionDisrupted.class)) {
+            pairs.disrupted(entry.time(), (ConnectionDisrupted) entry.what());
+        }
         return pairs.lanes.entrySet().stream()
                 .sorted(Comparator.comparing(it -> !pairs.failing.contains(it.getKey())))
                 .map(Map.Entry::getValue)
@@ -97,6 +101,13 @@ final class ConnectionLanes {
                 lane.add(new Mark(cut.from(), cut.to(), 4, 14, "f-fault", "", () -> title));
             }
         }
+    }
+
+    private void disrupted(SimTime time, ConnectionDisrupted hit) {
+        var pair = pair(hit.node(), hit.peer());
+        var title = "%s %s: %s".formatted(Timestamps.at(time), hit.node(), MergedLog.describe(hit));
+        failing.add(pair);
+        lane(pair).add(new Mark(time, time, 1, HEIGHT - 2, "f-fault", "", () -> title));
     }
 
     private void failed(Trace.Entry entry) {

@@ -8,6 +8,8 @@ import io.faultline.model.observation.Observed.NodeRestarted;
 import io.faultline.model.observation.Observed.NodeResumed;
 import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.Observed.NodeWiped;
+import io.faultline.model.observation.SocketObserved.AddressChanged;
+import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 
 /// A line of the merged log: program output, or an event that Faultline observed.
@@ -43,6 +45,8 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
             case NodeResumed(var node) -> node.name();
             case NodeRestarted(var node, _) -> node.name();
             case NodeWiped(var node) -> node.name();
+            case AddressChanged(var node, _) -> node.name();
+            case ConnectionDisrupted hit -> hit.node().name();
             case ConnectionFailed failed -> failed.node().name();
             default -> entry.actor();
         };

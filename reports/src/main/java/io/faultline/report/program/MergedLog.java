@@ -21,6 +21,8 @@ import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.observation.SocketObserved.AddressChanged;
+import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.course.Strike;
 import io.faultline.report.program.LogLine.Source;
@@ -60,6 +62,8 @@ final class MergedLog {
                                 NodePaused.class,
                                 NodeResumed.class,
                                 NodeWiped.class,
+                                AddressChanged.class,
+                                ConnectionDisrupted.class,
                                 ConnectionFailed.class)) {
             reader.accept(log.line(entry));
         }
@@ -80,6 +84,8 @@ final class MergedLog {
             }
             case ProgramObserved it -> program(entry, it);
             case ConnectionFailed it -> event(entry, LogLevel.WARN, describe(it));
+            case ConnectionDisrupted it -> event(entry, LogLevel.INFO, describe(it));
+            case AddressChanged it -> event(entry, LogLevel.INFO, "new address " + it.address());
             case NodeCrashed _ -> event(entry, LogLevel.INFO, crash(entry));
             case NodeStopped _ -> event(entry, LogLevel.INFO, "stopped");
             case NodePaused _ -> event(entry, LogLevel.INFO, "paused");
@@ -155,6 +161,11 @@ final class MergedLog {
         };
     }
 
+    static String describe(ConnectionDisrupted hit) {
+        return "%s hits the connection with %s (port %s)"
+                .formatted(hit.fault(), hit.peer(), hit.port());
+    }
+
     static String describe(ConnectionFailed failed) {
         return CONNECTION
                 + "%s (port %s) %s"
@@ -165,6 +176,7 @@ final class MergedLog {
                                     case REFUSED -> "refused";
                                     case RESET -> "reset";
                                     case TIMED_OUT -> "timed out";
+                                    case UNREACHABLE -> "found no route to host";
                                 });
     }
 

@@ -27,6 +27,7 @@ public final class ScenarioChecks extends Checks {
         Stream.of(
                         new TopologyChecks(bindings, problems),
                         new ProgramChecks(bindings, problems),
+                        new ProgramFaultChecks(bindings, problems),
                         new ClientChecks(bindings, problems),
                         new ProtocolChecks(bindings, problems),
                         new TimeChecks(bindings, problems),

@@ -14,6 +14,8 @@ import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.SocketObserved.AddressChanged;
+import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.report.Narration;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.log.HostLine.Origin;
@@ -37,6 +39,8 @@ public final class HostLines {
                     NodePaused.class,
                     NodeResumed.class,
                     NodeWiped.class,
+                    AddressChanged.class,
+                    ConnectionDisrupted.class,
                     FaultInjected.class,
                     FaultHealed.class);
 
@@ -76,6 +80,8 @@ public final class HostLines {
             case NodePaused(NodeId node) -> node.name();
             case NodeResumed(NodeId node) -> node.name();
             case NodeWiped(NodeId node) -> node.name();
+            case AddressChanged changed -> changed.node().name();
+            case ConnectionDisrupted hit -> hit.node().name();
             case FaultInjected _, FaultHealed _ -> "";
             default -> actor;
         };

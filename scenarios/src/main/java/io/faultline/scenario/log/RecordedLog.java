@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,8 +82,10 @@ public final class RecordedLog {
     /// Undoes two abbreviations: a node is written as its name, and a first occurrence is left out.
     private static Fields components(Fields what) {
         var values = new LinkedHashMap<>(what.values());
-        values.computeIfPresent(
-                "node", (_, name) -> new Fields(new LinkedHashMap<>(Map.of("name", name))));
+        for (var key : List.of("node", "peer")) {
+            values.computeIfPresent(
+                    key, (_, name) -> new Fields(new LinkedHashMap<>(Map.of("name", name))));
+        }
         values.putIfAbsent("occurrence", 1L);
         return new Fields(values);
     }

@@ -2,6 +2,7 @@ package io.faultline.model.runtime.net;
 
 import static io.faultline.jdk.Errno.ECONNREFUSED;
 import static io.faultline.jdk.Errno.ECONNRESET;
+import static io.faultline.jdk.Errno.EHOSTUNREACH;
 import static io.faultline.jdk.Errno.EPIPE;
 import static io.faultline.jdk.Errno.ETIMEDOUT;
 
@@ -26,6 +27,9 @@ final class Connection implements Ports.Holder {
     /// How long a connection is remembered that is over, and how long one waits for the end of the
     /// other direction that no program waits for: `tcp_fin_timeout`.
     static final long MEMORY = 60_000_000_000L;
+
+    /// How long `connect` takes to fail if no host has the address: three ARP requests.
+    private static final long ARP_TIMEOUT = 3_000_000_000L;
 
     /// How long an acknowledgement may wait for data that take it along (RFC 1122, 4.2.3.2).
     private static final long DELAY = 40_000_000;
@@ -69,6 +73,7 @@ final class Connection implements Ports.Holder {
     private long forgetAt = NEVER;
     private long answersInvalidAt;
     private long lastHeard;
+    private long lastSent;
     private long lastProbe;
     private int probes;
     private int received;
@@ -97,6 +102,15 @@ final class Connection implements Ports.Holder {
         return remote;
     }
 
+    Flow flow() {
+        return new Flow(local, remote);
+    }
+
+    /// When it last sent or received a segment.
+    long lastPacket() {
+        return Math.max(lastSent, lastHeard);
+    }
+
     @Override
     public Options options() {
         return options;
@@ -123,6 +137,11 @@ final class Connection implements Ports.Holder {
 
     boolean isOpen() {
         return state == State.OPEN;
+    }
+
+    /// Whether it is open, and the program has not closed its socket.
+    boolean isInUse() {
+        return isOpen() && !isOrphan;
     }
 
     boolean isConnecting() {
@@ -265,6 +284,12 @@ final class Connection implements Ports.Holder {
         over();
     }
 
+    /// Resets the peer, and fails as if the peer had reset it.
+    void abort() {
+        send(sender.next(), Flag.RST, NO_BYTES);
+        takeReset();
+    }
+
     // What the other end does.
 
     void receive(Segment segment) {
@@ -333,6 +358,7 @@ final class Connection implements Ports.Holder {
                 sender.hear(segment.acknowledged(), segment.beyond(), segment.window());
                 acknowledge();
                 changed.run();
+                stack.flows().opened(this);
             } else { // Both ends have begun at once.
                 state = State.ACCEPTING;
                 send(sender.acknowledged(), Flag.SYN, NO_BYTES);
@@ -355,6 +381,7 @@ final class Connection implements Ports.Holder {
             listener.add(this);
             listener = null;
         }
+        stack.flows().opened(this);
         return true;
     }
 
@@ -445,6 +472,7 @@ final class Connection implements Ports.Holder {
                         flag,
                         bytes,
                         course));
+        lastSent = Kronos.currentTime();
         unanswered = 0;
         acknowledgeAt = NEVER;
     }
@@ -508,7 +536,7 @@ final class Connection implements Ports.Holder {
             return;
         }
         if (sender.due() <= time && !sender.expire(patience())) {
-            fail(ETIMEDOUT);
+            timeOut();
             return;
         }
         if (acknowledgeAt <= time) {
@@ -517,7 +545,7 @@ final class Connection implements Ports.Holder {
         }
         if (probeAt() <= time) {
             if (probes++ >= options.get(Option.TCP_KEEPCNT)) {
-                fail(ETIMEDOUT);
+                timeOut();
                 return;
             }
             lastProbe = time;
@@ -526,9 +554,14 @@ final class Connection implements Ports.Holder {
         wakeAt(Math.min(Math.min(sender.due(), acknowledgeAt), Math.min(forgetAt, probeAt())));
     }
 
+    /// Linux reports the last routing error instead of the timeout (`sk_err_soft`).
+    private void timeOut() {
+        fail(stack.isVacant(remote.host()) ? EHOSTUNREACH : ETIMEDOUT);
+    }
+
     private long patience() {
         return switch (state) {
-            case CONNECTING -> PATIENCE_OF_CLIENTS;
+            case CONNECTING -> stack.isVacant(remote.host()) ? ARP_TIMEOUT : PATIENCE_OF_CLIENTS;
             case ACCEPTING -> PATIENCE_OF_SERVERS;
             default -> isOrphan ? Sender.PATIENCE_OF_ORPHANS : Sender.PATIENCE;
         };

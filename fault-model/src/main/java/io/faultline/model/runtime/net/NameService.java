@@ -1,29 +1,37 @@
 package io.faultline.model.runtime.net;
 
 import io.faultline.jdk.Address;
+import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.Bytes;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.network.Network;
+import io.faultline.model.observation.SocketObserved.AddressChanged;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
-/// The names and addresses of the nodes of a run, as a name service knows them that never fails.
-/// The first one is 10.0.0.1.
+/// The names and addresses of the nodes of a run. The first address is 10.0.0.1; addresses that are
+/// assigned later start at 10.1.0.1.
 public final class NameService {
 
     private static final String LOCALHOST = "localhost";
     private static final int FIRST = 10 << 24 | 1;
+    private static final int FIRST_REASSIGNED = FIRST | 1 << 16;
 
     private final List<Node> nodes;
     private final Network network;
     private final Map<String, Node> names = new HashMap<>(); // looked up, never iterated
-    private final Map<Integer, NetworkStack> stacks = new HashMap<>(); // likewise
+    private final Map<Integer, NetworkStack> stacks = new HashMap<>(); // by node index
+
+    /// The nodes that got the addresses from [#FIRST_REASSIGNED] on.
+    private final List<Node> reassigned = new ArrayList<>();
 
     private List<Bytes> sizes = List.of();
 
@@ -44,7 +52,35 @@ public final class NameService {
     /// What a node has for the sockets of its programs.
     public NetworkStack stack(Node node) {
         return stacks.computeIfAbsent(
-                FIRST + node.index(), address -> new NetworkStack(node, network, this, address));
+                node.index(), _ -> new NetworkStack(node, network, this, address(node)));
+    }
+
+    /// Gives a node that has just booted a new address. No node gets its old one.
+    public void reassign(Node node) {
+        reassigned.add(node);
+        stack(node).setAddress(address(node));
+        Kronos.observe(new AddressChanged(node.id(), Address.text(address(node))));
+    }
+
+    private int address(Node node) {
+        int latest = reassigned.lastIndexOf(node);
+        return latest < 0 ? FIRST + node.index() : FIRST_REASSIGNED + latest;
+    }
+
+    /// The node that has or had an address.
+    Optional<Node> holder(int address) {
+        boolean isInitial = address < FIRST_REASSIGNED;
+        var holders = isInitial ? nodes : reassigned;
+        int index = address - (isInitial ? FIRST : FIRST_REASSIGNED);
+        return index < 0 || index >= holders.size()
+                ? Optional.empty()
+                : Optional.of(holders.get(index));
+    }
+
+    /// Whether a node has given up an address.
+    boolean isVacant(int address) {
+        return !reassigned.isEmpty()
+                && holder(address).filter(node -> address(node) != address).isPresent();
     }
 
     /// Has it observed whenever a program has received so much in a row.
@@ -61,8 +97,7 @@ public final class NameService {
     String hosts() {
         var text = new StringBuilder("127.0.0.1 localhost\n");
         for (var node : nodes) {
-            int address = FIRST + node.index();
-            text.append(Address.text(address)).append(' ').append(node.id()).append('\n');
+            text.append(Address.text(address(node))).append(' ').append(node.id()).append('\n');
         }
         return text.toString();
     }
@@ -74,8 +109,7 @@ public final class NameService {
 
     /// The machine that has an address; null if there is none.
     NetworkStack at(int address) {
-        int index = address - FIRST;
-        return index < 0 || index >= nodes.size() ? null : stack(nodes.get(index));
+        return isVacant(address) ? null : holder(address).map(this::stack).orElse(null);
     }
 
     /// The address of a name, or [io.faultline.jdk.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
@@ -84,7 +118,7 @@ public final class NameService {
             return Address.LOOPBACK;
         }
         var node = names.getOrDefault(name, names.get(name.toLowerCase(Locale.ROOT)));
-        return node == null ? NetworkStack.UNKNOWN : FIRST + node.index();
+        return node == null ? NetworkStack.UNKNOWN : address(node);
     }
 
     /// The name of an address; null if it has none.

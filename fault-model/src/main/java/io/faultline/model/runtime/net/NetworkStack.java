@@ -30,6 +30,7 @@ import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.model.runtime.net.Options.Option;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -62,14 +63,16 @@ public class NetworkStack implements Endpoint, Sockets {
     private final OperatingSystem host;
     private final Network network;
     private final NameService names;
-    private final int address;
     private final Ports tcpPorts;
     private final Ports udpPorts;
-    private final Map<Long, Connection> connections = new HashMap<>(); // looked up, never iterated
+    private final Map<Long, Connection> connections = new HashMap<>(); // sorted before iteration
     private final SortedMap<Integer, List<Listener>> listeners = new TreeMap<>();
-    private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // as connections
+    private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // never iterated
     private final List<Runnable> watchers = new ArrayList<>();
     private final Arrivals arrivals;
+    private final Flows flows = new Flows(this);
+    private final DnsClient dns = new DnsClient();
+    private int address;
 
     /// It goes on when all that runs on the node is killed.
     private static final class OperatingSystem extends Beside {
@@ -125,6 +128,30 @@ public class NetworkStack implements Endpoint, Sockets {
         return names.name(address);
     }
 
+    @Override
+    @NonEvent
+    public long beginQuery() {
+        return dns.beginQuery();
+    }
+
+    @Override
+    @NonEvent
+    public boolean endQuery() {
+        return dns.endQuery();
+    }
+
+    /// Its DNS queries, for faults.
+    @NonEvent
+    public DnsClient dns() {
+        return dns;
+    }
+
+    /// Its connections, for faults.
+    @NonEvent
+    public Flows flows() {
+        return flows;
+    }
+
     /// The names of all machines, as `/etc/hosts` has them.
     @NonEvent
     public String hosts() {
@@ -169,7 +196,32 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
+    /// Changes the address of a host that has just booted, and so has no sockets.
+    void setAddress(int address) {
+        this.address = address;
+    }
+
+    /// Its connections, in a fixed order.
+    Collection<Connection> connections() {
+        return new TreeMap<>(connections).values();
+    }
+
+    /// Resets both ends of a connection, if it is still open.
+    @Event
+    void abort(Flow flow) {
+        var remote = flow.remote();
+        var connection = connections.get(ends(remote.host(), remote.port(), flow.local().port()));
+        if (connection != null && connection.isOpen()) {
+            connection.abort();
+        }
+    }
+
     // What sockets need.
+
+    /// Whether a host has given up an address, so that ARP finds no owner for it.
+    boolean isVacant(int host) {
+        return names.isVacant(host);
+    }
 
     /// Whether an address is one of this machine.
     boolean has(int host) {
@@ -271,16 +323,17 @@ public class NetworkStack implements Endpoint, Sockets {
         if (error == Errno.ECONNREFUSED && connection.remote().port() == ECHO_PORT) {
             return; // For isReachable, this is success.
         }
-        peer(connection)
+        peer(connection.flow())
                 .ifPresent(peer ->
                         Kronos.observe(
                                 new ConnectionFailed(
                                         node.id(),
                                         peer,
-                                        port(connection),
+                                        port(connection.flow()),
                                         switch (error) {
                                             case Errno.ECONNREFUSED -> Failure.REFUSED;
                                             case Errno.ETIMEDOUT -> Failure.TIMED_OUT;
+                                            case Errno.EHOSTUNREACH -> Failure.UNREACHABLE;
                                             default -> Failure.RESET;
                                         })));
     }
@@ -290,37 +343,30 @@ public class NetworkStack implements Endpoint, Sockets {
     void observeInRow(Connection connection, long before, long now) {
         for (var size : names.sizes()) {
             if (before < size.count() && size.count() <= now) {
-                peer(connection)
+                peer(connection.flow())
                         .ifPresent(peer ->
                                 Kronos.observe(
                                         new BytesReceived(
-                                                peer, node.id(), port(connection), size)));
+                                                peer, node.id(), port(connection.flow()), size)));
             }
         }
     }
 
     /// The other node that a connection goes to; nothing if it is this one, or none.
-    private Optional<NodeId> peer(Connection connection) {
-        return Optional.ofNullable(names.at(connection.remote().host()))
-                .filter(peer -> peer != this)
-                .map(peer -> peer.node.id());
+    Optional<NodeId> peer(Flow flow) {
+        return names.holder(flow.remote().host()).filter(peer -> peer != node).map(Node::id);
     }
 
     /// The port that was connected to.
-    private int port(Connection connection) {
-        boolean isServer = listeners.containsKey(connection.local().port());
-        return (isServer ? connection.local() : connection.remote()).port();
+    int port(Flow flow) {
+        boolean isServer = listeners.containsKey(flow.local().port());
+        return (isServer ? flow.local() : flow.remote()).port();
     }
 
     /// Sends something to the machine that has its address. It is lost if none has, or if this one
     /// has lost its power.
     void send(SocketMessage message) {
-        int to =
-                switch (message) {
-                    case Segment segment -> segment.to();
-                    case Datagram datagram -> datagram.to();
-                    case PortUnreachable unreachable -> unreachable.to();
-                };
+        int to = message.to();
         var receiver = has(to) ? this : names.at(to);
         if (receiver != null && host.isUp()) {
             network.send(host, receiver, message);
@@ -359,6 +405,9 @@ public class NetworkStack implements Endpoint, Sockets {
 
     @Override
     public void receive(Envelope envelope) {
+        if (envelope.message() instanceof SocketMessage message && isVacant(message.to())) {
+            return; // The address has changed while the packet was in transit.
+        }
         if (network.arrives(envelope)) {
             if (envelope.from() != host && network.observesMessages() && arrivals.add(envelope)) {
                 Kronos.after(

@@ -1,0 +1,41 @@
+package io.faultline.model.fault;
+
+import io.faultline.model.Definition;
+import io.faultline.model.Setting;
+import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.runtime.net.NameService;
+
+import java.util.List;
+
+/// A [Crash] after which the host has a new IP address, as a rescheduled pod does.
+@Definition(
+        "hosts crash, and restart with their files and a new IP address when the fault ends."
+                + " Connections to the old address go silent, and new ones fail with"
+                + " `NoRouteToHostException`. Requires programs")
+public record AddressChange(@Setting("the hosts that get a new address") Selector nodes)
+        implements Fault, NodeFault, ProgramFault {
+
+    public AddressChange {
+        nodes.neededBy("address-change");
+    }
+
+    @Override
+    public Runnable strike(Node node, World world, Effect effect) {
+        var names = NameService.of(world);
+        Runnable takesEffect = effect::take;
+        effect.holdDown(node, takesEffect, world);
+        node.crash(takesEffect);
+        node.onceRestarted(() -> {
+            effect.take();
+            names.reassign(node);
+        });
+        return () -> node.crashOver(takesEffect);
+    }
+
+    @Override
+    public List<PartitionId> takesOut(World world, Effect effect) {
+        return targets(world, effect);
+    }
+}

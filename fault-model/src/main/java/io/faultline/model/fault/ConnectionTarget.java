@@ -1,0 +1,104 @@
+package io.faultline.model.fault;
+
+import io.faultline.model.Kind;
+import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.network.Envelope;
+import io.faultline.model.network.Network;
+import io.faultline.model.network.Verdict;
+import io.faultline.model.runtime.net.Flow;
+import io.faultline.model.runtime.net.Flows;
+import io.faultline.model.runtime.net.NameService;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The one TCP connection of a host that a fault affects: a random established one, or if there is
+/// none, the next that is established.
+final class ConnectionTarget {
+
+    private static final int MAX_PORT = 65_535;
+
+    private final String kind;
+    private final Optional<Integer> port;
+    private final Node node;
+    private final Network network;
+    private final Flows flows;
+    private final Effect effect;
+    private Optional<Flow> chosen = Optional.empty();
+    private boolean isAffected;
+
+    ConnectionTarget(Fault fault, Optional<Integer> port, Node node, World world, Effect effect) {
+        this.kind = Kind.name(fault);
+        this.port = port;
+        this.node = node;
+        this.network = world.network();
+        this.flows = NameService.of(world).stack(node).flows();
+        this.effect = effect;
+    }
+
+    /// Validates the `port` setting of a fault.
+    static void requireValid(Optional<Integer> port) {
+        if (port.filter(number -> number < 1 || number > MAX_PORT).isPresent()) {
+            throw new IllegalArgumentException(
+                    "port must be between 1 and " + MAX_PORT + "; got " + port.orElseThrow());
+        }
+    }
+
+    /// Resets the connection.
+    ///
+    /// @return stops waiting for one
+    Runnable reset() {
+        return choose(flow -> {
+            affect(flow);
+            flows.reset(flow);
+        });
+    }
+
+    /// Applies a rule to each segment of the connection, in both directions.
+    ///
+    /// @return ends that
+    Runnable disturb(Supplier<Verdict> rule) {
+        var stopWaiting = choose(_ -> {});
+        var uninstall = network.install((Envelope envelope) -> judge(envelope, rule));
+        return () -> {
+            stopWaiting.run();
+            uninstall.run();
+        };
+    }
+
+    private Verdict judge(Envelope envelope, Supplier<Verdict> rule) {
+        if (chosen.isEmpty() || !chosen.equals(Flow.of(envelope, node))) {
+            return Verdict.PASS;
+        }
+        var verdict = rule.get();
+        if (!verdict.equals(Verdict.PASS)) {
+            affect(chosen.orElseThrow());
+        }
+        return verdict;
+    }
+
+    private Runnable choose(Consumer<Flow> action) {
+        Consumer<Flow> offer =
+                flow -> {
+                    if (chosen.isEmpty() && flow.uses(port)) {
+                        chosen = Optional.of(flow);
+                        action.accept(flow);
+                    }
+                };
+        var open = flows.established().stream().filter(flow -> flow.uses(port)).toList();
+        if (!open.isEmpty()) {
+            offer.accept(open.get(effect.random("connection/" + node).nextInt(open.size())));
+        }
+        return flows.watch(offer);
+    }
+
+    private void affect(Flow flow) {
+        if (!isAffected) {
+            isAffected = true;
+            effect.take();
+            flows.observeDisrupted(flow, kind);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.faultline.model.fault;
+
+import io.faultline.kernel.random.Distribution;
+import io.faultline.model.Definition;
+import io.faultline.model.Setting;
+import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.runtime.net.NameService;
+
+/// Name lookups are slow on some hosts. As on Linux, an interrupt does not end the wait.
+@Definition(
+        "programs' DNS lookups block their thread, unless the JDK has the address in its cache."
+                + " Requires programs")
+@Impacts({})
+public record DnsDelay(
+        @Setting("the hosts whose lookups are slow") Selector nodes,
+        @Setting("how long a lookup takes, sampled for each lookup") Distribution extra)
+        implements Fault, NodeFault, ProgramFault {
+
+    public DnsDelay {
+        nodes.neededBy("dns-delay");
+    }
+
+    @Override
+    public Runnable strike(Node node, World world, Effect effect) {
+        var random = effect.random("lookups/" + node);
+        return NameService.of(world)
+                .stack(node)
+                .dns()
+                .delay(() -> extra.sampleNanos(random), effect::take);
+    }
+}

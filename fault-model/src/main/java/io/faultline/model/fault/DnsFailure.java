@@ -1,0 +1,25 @@
+package io.faultline.model.fault;
+
+import io.faultline.model.Definition;
+import io.faultline.model.Setting;
+import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.runtime.net.NameService;
+
+/// Name lookups fail on some hosts, as when their DNS server answers `SERVFAIL`.
+@Definition(
+        "programs' DNS lookups fail with `UnknownHostException`; the JDK's address cache, the"
+                + " host's own name and a program's own `etc/hosts` still work. Requires programs")
+@Impacts({})
+public record DnsFailure(@Setting("the hosts whose lookups fail") Selector nodes)
+        implements Fault, NodeFault, ProgramFault {
+
+    public DnsFailure {
+        nodes.neededBy("dns-failure");
+    }
+
+    @Override
+    public Runnable strike(Node node, World world, Effect effect) {
+        return NameService.of(world).stack(node).dns().fail(effect::take);
+    }
+}

@@ -1,0 +1,107 @@
+package io.faultline.model.fault;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.Definition;
+import io.faultline.model.Kind;
+import io.faultline.model.Require;
+import io.faultline.model.Setting;
+import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.network.Envelope;
+import io.faultline.model.network.Rule;
+import io.faultline.model.network.SocketMessage.Flag;
+import io.faultline.model.network.SocketMessage.Segment;
+import io.faultline.model.network.Verdict;
+import io.faultline.model.runtime.net.Flow;
+import io.faultline.model.runtime.net.Flows;
+import io.faultline.model.runtime.net.NameService;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// A NAT gateway or load balancer in front of some hosts forgets idle TCP connections.
+@Definition(
+        "TCP connections that carry no packet for `idle` are dropped without notice to either end,"
+                + " as by a NAT gateway. They stay dropped after the fault. Requires programs")
+@Impacts(Impact.LOSS)
+public record IdleTimeout(
+        @Setting("the hosts whose connections expire") Selector nodes,
+        @Setting("how long a connection may be idle; keepalive probes count as packets")
+                Duration idle,
+        @Setting("selects the connections with this port at either end; default: any")
+                Optional<Integer> port)
+        implements Fault, NodeFault, ProgramFault {
+
+    public IdleTimeout {
+        nodes.neededBy("idle-timeout");
+        Require.positive("idle", idle);
+        ConnectionTarget.requireValid(port);
+    }
+
+    @Override
+    public Runnable strike(Node node, World world, Effect effect) {
+        var gateway = new Gateway(this, node, NameService.of(world).stack(node).flows(), effect);
+        var uninstall = world.network().install(gateway);
+        return () -> {
+            gateway.keepOnlyExpired();
+            if (gateway.lastPacket.isEmpty()) {
+                uninstall.run();
+            }
+        };
+    }
+
+    /// Tracks when each connection carried its last packet.
+    private static final class Gateway implements Rule {
+        private final IdleTimeout fault;
+        private final Node node;
+        private final Flows flows;
+        private final Effect effect;
+        private final Map<Flow, Long> lastPacket; // its order has no effect
+        private final Set<Flow> reported = new HashSet<>(); // looked up, never iterated
+        private boolean isOver;
+
+        Gateway(IdleTimeout fault, Node node, Flows flows, Effect effect) {
+            this.fault = fault;
+            this.node = node;
+            this.flows = flows;
+            this.effect = effect;
+            this.lastPacket = flows.lastPackets();
+        }
+
+        @Override
+        public Verdict judge(Envelope envelope) {
+            var flow = Flow.of(envelope, node).filter(it -> it.uses(fault.port)).orElse(null);
+            if (flow == null) {
+                return Verdict.PASS;
+            }
+            var last = lastPacket.get(flow);
+            if (last != null
+                    && isExpired(last)
+                    && ((Segment) envelope.message()).flag() != Flag.SYN) {
+                if (reported.add(flow)) {
+                    effect.take();
+                    flows.observeDisrupted(flow, Kind.name(fault));
+                }
+                return new Verdict.Drop();
+            }
+            if (isOver) {
+                lastPacket.remove(flow);
+            } else {
+                lastPacket.put(flow, Kronos.currentTime());
+            }
+            return Verdict.PASS;
+        }
+
+        private boolean isExpired(long last) {
+            return Kronos.currentTime() - last >= fault.idle.toNanos();
+        }
+
+        void keepOnlyExpired() {
+            isOver = true;
+            lastPacket.values().removeIf(last -> !isExpired(last));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.faultline.model.runtime.net;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/// The faults that affect the DNS queries of one host.
+public final class DnsClient {
+
+    private final List<Runnable> failures = new ArrayList<>();
+    private final List<LongSupplier> delays = new ArrayList<>();
+
+    DnsClient() {
+        // Each network stack has one.
+    }
+
+    /// Makes queries fail.
+    ///
+    /// @param noticed runs for each query that fails
+    /// @return ends the failure
+    public Runnable fail(Runnable noticed) {
+        failures.add(noticed);
+        return () -> failures.remove(noticed);
+    }
+
+    /// Makes queries slower.
+    ///
+    /// @param nanos samples the delay of one query
+    /// @param noticed runs for each query that is delayed
+    /// @return ends the delay
+    public Runnable delay(LongSupplier nanos, Runnable noticed) {
+        LongSupplier delay =
+                () -> {
+                    long sampled = nanos.getAsLong();
+                    if (sampled > 0) {
+                        noticed.run();
+                    }
+                    return sampled;
+                };
+        delays.add(delay);
+        return () -> delays.remove(delay);
+    }
+
+    long beginQuery() {
+        return delays.stream().mapToLong(LongSupplier::getAsLong).sum();
+    }
+
+    boolean endQuery() {
+        failures.forEach(Runnable::run);
+        return failures.isEmpty();
+    }
+}

@@ -1,0 +1,32 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Address;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.network.Envelope;
+import io.faultline.model.network.SocketMessage.Segment;
+
+import java.util.Optional;
+
+/// Identifies a TCP connection, from the view of one of its hosts.
+public record Flow(Address local, Address remote) {
+
+    /// Returns the connection of a TCP segment that a host sends or receives.
+    public static Optional<Flow> of(Envelope envelope, Node host) {
+        if (!(envelope.message() instanceof Segment segment)) {
+            return Optional.empty();
+        }
+        var from = new Address(segment.from(), segment.fromPort());
+        var to = new Address(segment.to(), segment.toPort());
+        if (envelope.from().index() == host.index()) {
+            return Optional.of(new Flow(from, to));
+        }
+        return envelope.at().index() == host.index()
+                ? Optional.of(new Flow(to, from))
+                : Optional.empty();
+    }
+
+    /// Whether either end has a port; true if none is given.
+    public boolean uses(Optional<Integer> port) {
+        return port.map(number -> local.port() == number || remote.port() == number).orElse(true);
+    }
+}

@@ -1,0 +1,68 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Gives faults access to the TCP connections between a host and other hosts.
+public final class Flows {
+
+    private final NetworkStack stack;
+    private final List<Consumer<Flow>> watchers = new ArrayList<>();
+
+    Flows(NetworkStack stack) {
+        this.stack = stack;
+    }
+
+    /// The connections that a program has open, in a fixed order.
+    public List<Flow> established() {
+        return stack.connections().stream()
+                .filter(it -> it.isInUse() && isExternal(it))
+                .map(Connection::flow)
+                .toList();
+    }
+
+    /// Returns a new map of the time at which each connection last sent or received a segment.
+    public Map<Flow, Long> lastPackets() {
+        var times = new HashMap<Flow, Long>();
+        stack.connections().forEach(it -> times.put(it.flow(), it.lastPacket()));
+        return times;
+    }
+
+    /// Calls a watcher for each connection that is established from now on.
+    ///
+    /// @return removes the watcher
+    public Runnable watch(Consumer<Flow> watcher) {
+        watchers.add(watcher);
+        return () -> watchers.remove(watcher);
+    }
+
+    void opened(Connection connection) {
+        if (isExternal(connection)) {
+            watchers.forEach(watcher -> watcher.accept(connection.flow()));
+        }
+    }
+
+    private boolean isExternal(Connection connection) {
+        return !stack.has(connection.remote().host());
+    }
+
+    /// Resets both ends of a connection, after the current event.
+    public void reset(Flow flow) {
+        stack.abort(flow);
+    }
+
+    /// Records which connection a fault has hit.
+    public void observeDisrupted(Flow flow, String fault) {
+        stack.peer(flow)
+                .ifPresent(peer ->
+                        Kronos.observe(
+                                new ConnectionDisrupted(
+                                        stack.host().id(), peer, stack.port(flow), fault)));
+    }
+}

@@ -1,0 +1,43 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.Kind;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.ProgramFault;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+/// Rejects faults on sockets and name lookups in a model, where they would have no effect.
+final class ProgramFaultChecks extends Checks {
+
+    ProgramFaultChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        if (hasPrograms() || !below("programs.").isEmpty()) {
+            return;
+        }
+        for (var fault : bindings.all(Fault.class)) {
+            if (fault.value() instanceof ProgramFault) {
+                reject(Kind.name(fault.value()), fault.place());
+            }
+        }
+        for (var kind : below("swarm.kinds")) {
+            var type = Names.kinds(Fault.class).get(kind.value());
+            if (type != null && ProgramFault.class.isAssignableFrom(type)) {
+                reject(kind.value(), kind.place());
+            }
+        }
+    }
+
+    private void reject(String kind, Place place) {
+        problems.add(
+                place,
+                kind
+                        + " requires programs, because a model has no connections or addresses;"
+                        + " use crash, message-loss or message-delay");
+    }
+}

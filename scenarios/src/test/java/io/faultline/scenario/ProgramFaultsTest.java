@@ -1,0 +1,87 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.model.Kind;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.Map;
+
+/// Faults on connections, addresses and name lookups are for scenarios with programs only.
+class ProgramFaultsTest {
+
+    private static final String MODEL =
+            """
+            apiVersion: faultline/v2
+            name: model
+            topology: { partitions: 3 }
+            phases: { chaos: 1m }
+            """;
+
+    private static final String PROGRAMS =
+            """
+            apiVersion: faultline/v2
+            name: programs
+            programs:
+              n: { main: io.faultline.scenario.DefectiveShop, replicas: 2 }
+            phases: { chaos: 1m }
+            """;
+
+    private static Scenario parse(String text) {
+        return new ScenarioParser(Judge.VOCABULARY).parse(new Source("it.yaml", text), Map.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    address-change       | nodes: [n1]
+                    connection-blackhole | nodes: [n1], port: 80
+                    connection-delay     | nodes: [n1], extra: 1s
+                    connection-reset     | nodes: [n1]
+                    dns-delay            | nodes: [n1], extra: 5s
+                    dns-failure          | nodes: [n1]
+                    idle-timeout         | nodes: [n1], idle: 30s
+                    """)
+    void aModelRejectsWhatProgramsAccept(String kind, String settings) {
+        var faults = "faults: [{ at: 1s, for: 1s, %s: { %s } }]".formatted(kind, settings);
+        assertThat(Kind.name(parse(PROGRAMS + faults).faults().getFirst().fault())).isEqualTo(kind);
+        assertThatThrownBy(() -> parse(MODEL + faults))
+                .hasMessageContainingAll("it.yaml:5:", kind + " requires programs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "address-change",
+                "connection-blackhole",
+                "connection-delay",
+                "connection-reset",
+                "dns-delay",
+                "dns-failure",
+                "idle-timeout"
+            })
+    void onlyTheSwarmOfProgramsGeneratesIt(String kind) {
+        var swarm = "swarm: { kinds: [%s] }".formatted(kind);
+        var drawn = parse(PROGRAMS + swarm).withSeed(1).drawn();
+        assertThat(drawn.faults()).map(it -> Kind.name(it.fault())).containsOnly(kind);
+        assertThat(parse(ScenarioWriter.write(drawn)).faults()).isEqualTo(drawn.faults());
+        assertThat(parse(MODEL + "swarm: {}").swarm().orElseThrow().permitted())
+                .doesNotContain(kind);
+        assertThatThrownBy(() -> parse(MODEL + swarm))
+                .hasMessageContainingAll("it.yaml:5:", kind + " requires programs");
+    }
+
+    @Test
+    void aPortMustExist() {
+        var faults = "faults: [{ at: 1s, connection-reset: { nodes: [n1], port: 70000 } }]";
+        assertThatThrownBy(() -> parse(PROGRAMS + faults))
+                .hasMessageContaining("port must be between 1 and 65535; got 70000");
+    }
+}
