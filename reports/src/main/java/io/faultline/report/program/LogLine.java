@@ -2,6 +2,7 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeRestarted;
@@ -48,6 +49,7 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
             case AddressChanged(var node, _) -> node.name();
             case ConnectionDisrupted hit -> hit.node().name();
             case ConnectionFailed failed -> failed.node().name();
+            case FileCallStalled stalled -> stalled.node().name();
             default -> entry.actor();
         };
     }

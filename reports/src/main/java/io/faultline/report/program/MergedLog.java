@@ -1,6 +1,7 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
@@ -63,6 +64,7 @@ final class MergedLog {
                                 NodeResumed.class,
                                 NodeWiped.class,
                                 AddressChanged.class,
+                                FileCallStalled.class,
                                 ConnectionDisrupted.class,
                                 ConnectionFailed.class)) {
             reader.accept(log.line(entry));
@@ -86,6 +88,11 @@ final class MergedLog {
             case ConnectionFailed it -> event(entry, LogLevel.WARN, describe(it));
             case ConnectionDisrupted it -> event(entry, LogLevel.INFO, describe(it));
             case AddressChanged it -> event(entry, LogLevel.INFO, "new address " + it.address());
+            case FileCallStalled it ->
+                    event(
+                            entry,
+                            LogLevel.INFO,
+                            "stalled before the %s of %s".formatted(it.call(), it.file()));
             case NodeCrashed _ -> event(entry, LogLevel.INFO, crash(entry));
             case NodeStopped _ -> event(entry, LogLevel.INFO, "stopped");
             case NodePaused _ -> event(entry, LogLevel.INFO, "paused");
