@@ -23,6 +23,7 @@ import io.faultline.model.runtime.UpdateProtocols.Rename;
 import io.faultline.model.runtime.UpdateProtocols.Replace;
 import io.faultline.model.runtime.UpdateProtocols.Retry;
 import io.faultline.model.runtime.UpdateProtocols.SameSector;
+import io.faultline.model.runtime.UpdateProtocols.WholePage;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.disk.HostDisks;
 
@@ -72,6 +73,15 @@ class CrashConsistencyTest {
     void pagesPersistInAnyOrder() throws IOException {
         assertThat(defects(LINUX, CRASH, Header.class, "no sync")).isPositive();
         assertThat(defects(LINUX, CRASH, Header.class, "sync")).isZero();
+    }
+
+    @Test
+    void onLinuxOnlyAnOverwrittenPageOfALiveFileIsTorn() throws IOException {
+        assertThat(defects(LINUX, CRASH, WholePage.class, "overwritten")).isPositive();
+        for (var page : List.of("appended", "deleted")) {
+            assertThat(defects(LINUX, CRASH, WholePage.class, page)).as(page).isZero();
+            assertThat(defects(POSIX, CRASH, WholePage.class, page)).as(page).isPositive();
+        }
     }
 
     @Test

@@ -124,6 +124,27 @@ final class UpdateProtocols {
         }
     }
 
+    /// Takes a write of one page to be atomic, in the place that the argument names.
+    static class WholePage {
+        public static void main(String[] args) throws IOException {
+            try (var file = twoPages()) {
+                for (long at = 0; at < file.size(); at += PAGE) {
+                    check(read(file, at) == read(file, at + PAGE - Long.BYTES));
+                }
+                file.truncate(2 * PAGE).force(true);
+                long version = System.currentTimeMillis();
+                var page = ByteBuffer.allocate(PAGE).putLong(0, version);
+                file.write(
+                        page.putLong(PAGE - Long.BYTES, version),
+                        args[0].equals("appended") ? 2 * PAGE : 0);
+            }
+            if (args[0].equals("deleted")) {
+                Files.delete(Path.of("pages"));
+            }
+            done();
+        }
+    }
+
     /// Takes every byte of its log to be one that it wrote.
     static class Append {
         public static void main(String[] args) throws IOException {

@@ -41,7 +41,8 @@ final class FileRollback {
             List<FileChange> dirty,
             List<FileChange> failed,
             long lengthSynced,
-            PowerFailure failure) {
+            PowerFailure failure,
+            boolean isDeleted) {
         this.file = file;
         this.failure = failure;
         this.latestFirst =
@@ -53,7 +54,7 @@ final class FileRollback {
                         .reversed();
         this.sectors =
                 SurvivingSectors.draw(
-                        dirty.stream().filter(it -> !it.isResize()).toList(), failure);
+                        dirty.stream().filter(it -> !it.isResize()).toList(), failure, isDeleted);
         var resizes = dirty.stream().filter(FileChange::isResize).toList();
         boolean isPosix = failure.model() == FileSystemModel.POSIX;
         this.firstLostLength =

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -450,7 +451,7 @@ public final class ProgramDisk implements Disk {
         files.values().forEach(ProgramDisk::writeBack);
         log.storeUntil(Long.MAX_VALUE);
         var shutdown = log.powerOff(chance, true).failure();
-        files.values().forEach(file -> file.lose(Kronos.currentTime(), shutdown));
+        files.values().forEach(file -> file.lose(Kronos.currentTime(), shutdown, false));
         dropCache();
     }
 
@@ -471,6 +472,7 @@ public final class ProgramDisk implements Disk {
         var outcome = log.powerOff(chance, chance.nextInt(4) == 0);
         var unsynced = files.values().stream().filter(file -> !file.isStored()).toList();
         var paths = unsynced.isEmpty() ? Map.<Object, String>of() : names.names();
+        var named = Set.copyOf(paths.keySet());
         names.undo(outcome.lost());
         if (!unsynced.isEmpty() && !outcome.lost().isEmpty()) {
             names.names().forEach(paths::putIfAbsent);
@@ -479,7 +481,7 @@ public final class ProgramDisk implements Disk {
         discarded.addDirectoryEntries(
                 outcome.lost().stream().flatMap(it -> it.report().stream()).toList());
         for (var file : unsynced) {
-            var losses = file.lose(now, outcome.failure());
+            var losses = file.lose(now, outcome.failure(), !named.contains(file.key()));
             if (paths.containsKey(file.key())) {
                 discarded.add(paths.get(file.key()), losses);
             }

@@ -20,15 +20,28 @@ sealed interface SurvivingSectors {
     InOrder length();
 
     /// @param changes the unsynced changes to the file's data, in order
-    static SurvivingSectors draw(List<FileChange> changes, PowerFailure failure) {
+    /// @param isDeleted whether the file had no name when the power failed
+    static SurvivingSectors draw(
+            List<FileChange> changes, PowerFailure failure, boolean isDeleted) {
         if (failure.losesAll()) {
             return new InOrder(0, 0);
         }
         // The order of stores to different mapped pages is unknown.
         boolean isMapped = changes.stream().anyMatch(it -> it.kind() == FileChange.Kind.STORES);
+        Tearing tearing =
+                (change, page) ->
+                        failure.model() == FileSystemModel.POSIX
+                                || !isDeleted && page * PAGE < change.size();
         return isMapped || failure.oneIn(2)
-                ? AnyOrder.draw(changes, failure)
-                : InOrder.draw(changes, failure);
+                ? AnyOrder.draw(changes, failure, tearing)
+                : InOrder.draw(changes, failure, tearing);
+    }
+
+    /// Only a page that is being overwritten can be torn. ext4 and XFS add a new block to a file
+    /// after its data is complete, and stop writing back a file that is deleted.
+    @FunctionalInterface
+    interface Tearing {
+        boolean isPossible(FileChange change, long page);
     }
 
     /// Writeback went in the order of the writes, and stopped in one of them.
@@ -37,7 +50,7 @@ sealed interface SurvivingSectors {
     /// @param border where it is torn; 0 if all of it is lost
     record InOrder(long order, long border) implements SurvivingSectors {
 
-        static InOrder draw(List<FileChange> changes, PowerFailure failure) {
+        static InOrder draw(List<FileChange> changes, PowerFailure failure, Tearing tearing) {
             int kept = failure.random().nextInt(changes.size() + 1);
             if (kept == changes.size()) {
                 return new InOrder(PowerFailure.NOTHING_LOST, 0);
@@ -46,7 +59,11 @@ sealed interface SurvivingSectors {
             long first = torn.from() / SECTOR;
             long sectors = Math.ceilDiv(torn.to(), SECTOR) - first;
             int stay = failure.random().nextInt((int) Math.min(sectors, Integer.MAX_VALUE));
-            return new InOrder(torn.order(), stay == 0 ? 0 : (first + stay) * SECTOR);
+            long border = (first + stay) * SECTOR;
+            if (!tearing.isPossible(torn, border / PAGE)) {
+                border -= border % PAGE;
+            }
+            return new InOrder(torn.order(), border > torn.from() ? border : 0);
         }
 
         @Override
@@ -75,12 +92,15 @@ sealed interface SurvivingSectors {
             private int current;
         }
 
-        static AnyOrder draw(List<FileChange> changes, PowerFailure failure) {
+        static AnyOrder draw(List<FileChange> changes, PowerFailure failure, Tearing tearing) {
             int rarity = failure.oneIn(4) ? 16 : 2;
             var pages = new HashMap<Long, Page>();
             for (var change : changes) {
                 for (long number = change.from() / PAGE; number * PAGE < change.to(); number++) {
-                    var page = pages.computeIfAbsent(number, _ -> page(failure, rarity));
+                    var page =
+                            pages.computeIfAbsent(
+                                    number,
+                                    it -> page(failure, rarity, tearing.isPossible(change, it)));
                     if (failure.oneIn(++page.changes)) { // Reservoir sampling.
                         page.firstLost = change.order();
                     }
@@ -88,15 +108,16 @@ sealed interface SurvivingSectors {
             }
             var growth = changes.stream().filter(FileChange::grows).toList();
             return new AnyOrder(
-                    pages, InOrder.draw(failure.oneIn(2) ? growth : List.of(), failure));
+                    pages, InOrder.draw(failure.oneIn(2) ? growth : List.of(), failure, tearing));
         }
 
-        private static Page page(PowerFailure failure, int rarity) {
+        private static Page page(PowerFailure failure, int rarity, boolean canTear) {
             var page = new Page();
             if (!failure.oneIn(rarity)) {
                 page.current = ALL_SECTORS;
             } else if (failure.oneIn(4)) {
-                page.current = failure.random().nextInt(ALL_SECTORS);
+                int sectors = failure.random().nextInt(ALL_SECTORS);
+                page.current = canTear ? sectors : 0;
             }
             return page;
         }

@@ -301,10 +301,10 @@ final class UnsyncedWrites {
     /// Leaves in the file what a power failure leaves.
     ///
     /// @return the changes that are lost, wholly or in part
-    List<FileRollback.Loss> lose(long time, PowerFailure failure) {
+    List<FileRollback.Loss> lose(long time, PowerFailure failure, boolean isDeleted) {
         collectStores(time, 0, Long.MAX_VALUE);
         long size = file.size();
-        var losses = new FileRollback(file, dirty, failed, lengthSynced, failure).run();
+        var losses = new FileRollback(file, dirty, failed, lengthSynced, failure, isDeleted).run();
         if (file.size() < size) {
             resizeHoles(size, file.size());
         }
