@@ -13,7 +13,7 @@ class WithRuntime {
 
     /// Programs may need all that Java has, and some of what this JDK adds.
     private static final String MODULES =
-            "java.se,jdk.compiler,jdk.httpserver,jdk.jdwp.agent,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs";
+            "java.se,jdk.compiler,jdk.httpserver,jdk.jdwp.agent,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
 
     public static void main(String[] arguments) throws Exception {
         var archive = Path.of(arguments[0]).toAbsolutePath();

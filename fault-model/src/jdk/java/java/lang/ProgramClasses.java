@@ -67,6 +67,14 @@ public final class ProgramClasses {
             String source) {
         var jvm = ProgramThreads.jvm();
         ProgramModules.prepare(loader);
+        var agents = ProgramAgents.isOfJvm(loader) ? null : ProgramAgents.here();
+        if (agents != null && !PROXY.equals(source)) {
+            var original = Arrays.copyOfRange(bytes, from, from + length);
+            var code = ProgramAgents.transformed(loader, name, domain, original);
+            var type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
+            agents.defined(type);
+            return type;
+        }
         if (jvm == null
                 || loader == jvm.loader()
                 || loader instanceof BuiltinClassLoader

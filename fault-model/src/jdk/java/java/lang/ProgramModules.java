@@ -2,18 +2,15 @@ package java.lang;
 
 import io.faultline.jdk.HashCodes;
 
-import jdk.internal.loader.BuiltinClassLoader;
-
 /// Applies `--add-opens` and `--add-exports` to the unnamed modules of one process. The JVM's own
 /// `ALL-UNNAMED` would include the other processes and later runs.
-public final class ProgramModules {
+final class ProgramModules {
 
     private ProgramModules() {}
 
     /// Called before a loader defines a class.
     static void prepare(ClassLoader loader) {
-        if (loader == null
-                || loader instanceof BuiltinClassLoader
+        if (ProgramAgents.isOfJvm(loader)
                 || !ProgramThreads.isHere()
                 || !loader.classes.isEmpty()) {
             return;
@@ -31,7 +28,7 @@ public final class ProgramModules {
     }
 
     /// Exports or opens a package to one module of the calling process.
-    public static void grant(Module module, String name, Module to, boolean isOpen) {
+    static void grant(Module module, String name, Module to, boolean isOpen) {
         ProgramThreads.outside(() -> {
             module.implAddExportsOrOpens(name, to, isOpen, true);
             return null;

@@ -2,18 +2,22 @@ package sun.nio.fs;
 
 import io.faultline.jdk.InPlaceOf;
 
-import java.util.concurrent.TimeUnit;
-
 /// Shifts the timestamps of files by the scenario's start date.
 ///
 /// Real files always have the timestamps that they would have with the default start date. These
 /// lie in the past, which tells them apart from the ones that the real kernel sets.
 public final class FileDates {
 
+    private static final long SECOND = 1_000_000_000;
+
     private FileDates() {}
 
+    /// The JDK can set a time before 1970 only in whole seconds.
     private static long stored(long nanos) {
-        return nanos - TimeUnit.SECONDS.toNanos(ProgramProcess.startDateOffset());
+        long offset = ProgramProcess.startDateOffset() * SECOND;
+        return offset != 0 && nanos < offset
+                ? Math.floorDiv(nanos - offset, SECOND) * SECOND
+                : nanos - offset;
     }
 
     private static void shift(UnixFileAttributes attributes) {

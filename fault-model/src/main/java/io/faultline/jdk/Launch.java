@@ -21,6 +21,9 @@ public interface Launch {
     /// The packages that are exported or open to all unnamed modules of the process.
     List<PackageAccess> packages();
 
+    /// The Java agents of the process; null if it has none.
+    Agents agents();
+
     /// Runs a subprocess to its end.
     ///
     /// @param directory its working directory

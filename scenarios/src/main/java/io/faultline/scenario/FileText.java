@@ -6,6 +6,7 @@ import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.program.AgentPaths;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.SourceFile;
 
@@ -44,13 +45,17 @@ public final class FileText {
                         .takeWhile(line -> line.startsWith("#"))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
-        var changed = changed(programs, "classPath", places);
+        var changed = changed(agents(programs, places), "classPath", places);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
-                changed = changed.with(entry.name(), program(program, places));
+                changed = changed.with(entry.name(), program(agents(program, places), places));
             }
         }
         return comments + YamlWriter.write(whole.with(PROGRAMS, changed));
+    }
+
+    private static Mapping agents(Mapping settings, UnaryOperator<String> places) {
+        return new AgentPaths(places).in(settings);
     }
 
     private static Mapping program(Mapping program, UnaryOperator<String> places) {

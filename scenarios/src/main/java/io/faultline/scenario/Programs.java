@@ -7,6 +7,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.Executable;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.launch.JvmOptions;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.scenario.format.Literal;
@@ -24,6 +25,7 @@ import io.faultline.scenario.program.ProgramVersion;
 import io.faultline.scenario.program.Project;
 import io.faultline.scenario.program.ServiceClassPath;
 import io.faultline.scenario.program.SourceFile;
+import io.faultline.scenario.program.StartDateSetting;
 import io.faultline.scenario.service.Service;
 
 import java.io.File;
@@ -74,6 +76,15 @@ public record Programs(
                         "options of the java command for all programs except services, such as"
                                 + " --add-opens, -D and -ea; default: none")
                 Optional<List<String>> jvmOptions,
+        @Setting(
+                        "what the clocks of all hosts show when the run begins, as in 2027-01-31 or"
+                                + " 2027-01-31T23:59:00Z; default: 2026-01-01")
+                Optional<StartDateSetting> startDate,
+        @Setting(
+                        "what a power failure may do to unsynced changes: linux allows what ext4 or"
+                            + " XFS allows, posix also reorders directory operations and persists"
+                            + " them only with an fsync of the directory; default: linux")
+                Optional<FileSystemModel> fileSystem,
         @Others @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs)
         implements NodeGroups {
@@ -166,7 +177,7 @@ public record Programs(
                         code.main(),
                         settings.arguments().stream().map(Literal::text).toList(),
                         properties,
-                        texts(settings.environment()),
+                        launch(name, settings).environment(),
                         Optional.of(ProgramDirectories.make(name, settings.files())),
                         settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
                         settings.restartAfter(),
@@ -174,6 +185,7 @@ public record Programs(
                         stepTime,
                         code.launch(),
                         settings.nativeLibraries().orElse(List.of()),
+                        fileSystem.orElse(FileSystemModel.LINUX),
                         Optional.of(Duration.ofNanos(phases.end().nanos())),
                         versions)
                 .named(name);
@@ -188,12 +200,31 @@ public record Programs(
         return new ProgramLaunch(
                 settings,
                 jvmOptions.filter(_ -> service(name).isEmpty()).orElse(List.of()),
-                enableAssertions.orElse(false));
+                enableAssertions.orElse(false),
+                startDate.map(StartDateSetting::instant));
     }
 
-    /// The JVM options that the scenario gives a program or host.
-    public JvmOptions jvmOptions(String name) {
+    /// The JVM options of a program that have no effect.
+    public List<JvmOptions.Ignored> ignoredOptions(String name) {
+        return launch(name, whole(name)).ignored(() -> places(whole(name)));
+    }
+
+    private JvmOptions jvmOptions(String name) {
         return launch(name, whole(name)).options();
+    }
+
+    /// Why an agent of a program cannot start, if one cannot.
+    ///
+    /// @param version one of its [#versions]; empty for the one that it starts with
+    public Optional<String> agentMistake(String name, Optional<String> version) {
+        var settings = whole(name, version);
+        List<Path> places;
+        try {
+            places = jvmOptions(name).agents().isEmpty() ? null : places(settings);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // which is reported at the option or the class path
+        }
+        return Optional.ofNullable(places).flatMap(launch(name, settings)::agentMistake);
     }
 
     /// Whether any program executes its `assert` statements.
@@ -365,6 +396,8 @@ public record Programs(
                 stepTime,
                 enableAssertions,
                 jvmOptions,
+                startDate,
+                fileSystem,
                 ready);
     }
 
@@ -380,21 +413,29 @@ public record Programs(
     }
 
     private Stream<ProgramInput> inputs(String name) {
-        return Stream.concat(
-                allVersions(name).flatMap(version -> inputs(name, version)),
-                whole(name).files().flatMap(ProgramFiles::folder).stream()
-                        .map(it -> new ProgramInput("files of " + name, Path.of(it))));
+        return Stream.of(
+                        allVersions(name).flatMap(version -> inputs(name, version)),
+                        whole(name).files().flatMap(ProgramFiles::folder).stream()
+                                .map(it -> new ProgramInput("files of " + name, Path.of(it))),
+                        launch(name, whole(name))
+                                .agentFiles()
+                                .map(it -> new ProgramInput("classes", it)))
+                .flatMap(inputs -> inputs);
     }
 
     private Stream<ProgramInput> inputs(String name, Optional<String> version) {
         var classPath = given(whole(name, version));
+        var places = ClassPath.of(classPath, "classPath").places();
         var suffix = version.map(" of version %s"::formatted).orElse("");
         return Stream.concat(
                         source(name, version).stream()
                                 .flatMap(it ->
                                         new SourceFile(Path.of(it), classPath).used().stream())
                                 .map(file -> new ProgramInput("sources", file)),
-                        ProgramInput.classes(ClassPath.of(classPath, "classPath").places()))
+                        Stream.concat(
+                                ProgramInput.classes(places),
+                                ProgramLaunch.jarsAround(places)
+                                        .map(jar -> new ProgramInput("classes", jar))))
                 .map(input -> new ProgramInput(input.role() + suffix, input.place()));
     }
 

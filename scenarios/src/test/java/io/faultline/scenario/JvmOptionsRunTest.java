@@ -43,6 +43,11 @@ class JvmOptionsRunTest {
                 }
                 return;
             }
+            int turns = 0;
+            turns += args.length;
+            while (turns < 2) { // The target of this loop has no label but in the stack map.
+                turns++;
+            }
             System.out.println(
                     "open="
                             + Buffer.class.getDeclaredField("address").trySetAccessible()
@@ -137,15 +142,25 @@ class JvmOptionsRunTest {
     @Test
     void anUnsupportedOptionIsRefusedWhereItIsWritten() {
         var programs =
-                """
-                  jvmOptions: [-ea, -jar]
-                  app: { main: %s,
-                    environment: { JDK_JAVA_OPTIONS: "-agentpath:x.so" } }
-                """
-                        .formatted(Probe.class.getName());
+                "  jvmOptions: [-ea, -jar]\n  app: { main: %s }".formatted(Probe.class.getName());
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> LaunchedPrograms.read(directory, programs))
-                .withMessageContaining("launch.yaml:5:21: the JVM option '-jar' is not supported")
-                .withMessageContaining("launch.yaml:7:38: the JVM option '-agentpath:x.so'");
+                .withMessageContaining("launch.yaml:5:21: the JVM option '-jar' is not supported");
+    }
+
+    @Test
+    void anUnsupportedOptionInTheEnvironmentIsLeftOutWithANote() throws IOException {
+        var run =
+                LaunchedPrograms.run(
+                        directory,
+                        """
+                          app:
+                            main: %s
+                            environment: { JDK_JAVA_OPTIONS: "-agentpath:x.so -javaagent:/no.jar -Dflag=on" }
+                        """
+                                .formatted(Probe.class.getName()));
+        assertThat(printed(run, "app")).contains("open=false flag=on assertions=false");
+        assertThat(run.summary())
+                .contains("'-agentpath:x.so' is not supported", "/no.jar (there is no such jar");
     }
 }

@@ -267,8 +267,12 @@ class ProgramsTest {
         refuses(
                 REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
                 "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"
-                        + " preemptEvery, stepTime, enableAssertions, jvmOptions — did you mean"
-                        + " 'classPath'?");
+                    + " preemptEvery, stepTime, enableAssertions, jvmOptions, startDate, fileSystem"
+                    + " — did you mean 'classPath'?");
+        refuses(
+                REST + "programs: { classPath: [classes, lib/*], zk1: { main: SERVER } }",
+                "programs.yaml:5:24: classPath must be one text with ':' between its entries, as in"
+                        + " classes:lib/*; got a list");
         refuses(
                 REST + "programs: { zk1: { like: zk2 } }",
                 "programs.yaml:5:11: programs: 'like' of zk1 must name a program; got 'zk2'; known:"

@@ -29,6 +29,9 @@ class ReferenceTest {
     /// [ServicesTest] generates it.
     private static final String SUBSTITUTES = "substitutes.md";
 
+    /// Written by hand.
+    private static final String LAUNCH = "launch.md";
+
     /// Each is made once for all tests.
     private static final List<Page> PAGES = Pages.all().stream().map(ReferenceTest::made).toList();
 
@@ -66,13 +69,15 @@ class ReferenceTest {
                         + rows
                         + "| [scale](scale.md) | measured simulation speed by cluster size |\n"
                         + "| [substitutes](substitutes.md) | answers of PostgreSQL and Redis beside"
-                        + " those of their substitutes |\n");
+                        + " those of their substitutes |\n"
+                        + "| [launch](launch.md) | JVM options, Java agents and subprocesses of"
+                        + " programs |\n");
         try (var files = Files.list(FOLDER)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> name.endsWith(".md"))
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(
-                                            Stream.of(INDEX, SCALE, SUBSTITUTES),
+                                            Stream.of(INDEX, SCALE, SUBSTITUTES, LAUNCH),
                                             pages().stream().map(page -> page.name() + ".md"))
                                     .toList());
         }

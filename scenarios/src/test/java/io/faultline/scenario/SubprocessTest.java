@@ -4,6 +4,8 @@ import static io.faultline.scenario.LaunchedPrograms.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.security.auth.module.UnixSystem;
+
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +59,15 @@ class SubprocessTest {
         }
     }
 
+    /// Asks the JDK what `id` prints.
+    static class Login {
+
+        public static void main(String[] args) {
+            var user = new UnixSystem();
+            System.out.println(user.getUsername() + " " + user.getUid() + " " + user.getGid());
+        }
+    }
+
     @BeforeAll
     static void runAll(@TempDir Path directory) throws IOException {
         run =
@@ -85,8 +96,12 @@ class SubprocessTest {
                               "/usr/bin/env~sh~-c~lsof 2>/dev/null && echo yes || exec echo 'no;' ; id",
                               "sh~-c~ldd /bin/sh | grep musl"]
                           redirector: { main: %2$s }
+                          login: { main: %3$s }
                         """
-                                .formatted(Caller.class.getName(), Redirector.class.getName()));
+                                .formatted(
+                                        Caller.class.getName(),
+                                        Redirector.class.getName(),
+                                        Login.class.getName()));
     }
 
     @Test
@@ -99,6 +114,7 @@ class SubprocessTest {
                         "0 1000|",
                         "0 user|",
                         "0 4096|");
+        assertThat(printed(run, "login")).containsExactly("user 1000 1000");
     }
 
     @Test

@@ -81,6 +81,9 @@ public sealed interface ProgramObserved extends OfPart {
         }
     }
 
+    @Definition("a program starts the Java agent whose class is `name`")
+    record AgentStarted(String name) implements ProgramObserved {}
+
     @Definition(
             "a program runs the subprocess `command`, which is built in or listed under `commands`;"
                     + " it exits with `code`")

@@ -8,7 +8,13 @@ import io.faultline.model.runtime.patch.Replacements;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
@@ -39,6 +45,7 @@ final class ClassCache {
     private final URLClassLoader files;
     private final CallRedirector redirect;
     private final AssertionRules assertions;
+    private final boolean keepsOriginals;
     private final UnaryOperator<URL> seen;
     private final Map<String, Changed> classes = new ConcurrentHashMap<>();
     private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
@@ -64,8 +71,10 @@ final class ClassCache {
             URL[] places,
             CallRedirector redirect,
             AssertionRules assertions,
+            boolean keepsOriginals,
             UnaryOperator<URL> seen) {
         this.assertions = assertions;
+        this.keepsOriginals = keepsOriginals;
         this.files = new URLClassLoader(places, null);
         this.redirect = redirect;
         this.seen = seen;
@@ -86,19 +95,23 @@ final class ClassCache {
     /// @param kind who loads them
     /// @param redirect how they are changed for it
     /// @param assertions which of their `assert` statements are executed
+    /// @param keepsOriginals whether [#find] returns classes unchanged, for agents to transform
+    ///   before they are [#changed]
     /// @param seen the address that it is told of a file
     static ClassCache of(
             URL[] places,
             String kind,
             Supplier<CallRedirector> redirect,
             AssertionRules assertions,
+            boolean keepsOriginals,
             UnaryOperator<URL> seen) {
         return ALL.compute(
-                Arrays.toString(places) + kind + assertions,
+                Arrays.toString(places) + kind + assertions + keepsOriginals,
                 (_, known) ->
                         known != null && known.jars.stream().allMatch(FileVersion::isCurrent)
                                 ? known
-                                : new ClassCache(places, redirect.get(), assertions, seen));
+                                : new ClassCache(
+                                        places, redirect.get(), assertions, keepsOriginals, seen));
     }
 
     /// The calling program stands still meanwhile, and none of this is a part of it.
@@ -136,7 +149,7 @@ final class ClassCache {
         try (var in = place.openStream()) {
             var root = root(place, file);
             return new Changed(
-                    change(in.readAllBytes()),
+                    keepsOriginals ? in.readAllBytes() : change(in.readAllBytes()),
                     new CodeSource(seen.apply(root), (Certificate[]) null),
                     manifests.computeIfAbsent(root, _ -> manifest(root, place)),
                     edition);
@@ -168,7 +181,34 @@ final class ClassCache {
                 assertions.enablesAny()
                         ? AssertStatements.enabledIn(original, assertions)
                         : original;
-        return redirect.apply(ClassFile.of().parse(type), Replacements.PROGRAMS).orElse(type);
+        return redirect.apply(withJumpTargets(ClassFile.of().parse(type)), Replacements.PROGRAMS)
+                .orElse(type);
+    }
+
+    /// The Class-File API takes the targets of jumps from a method's stack map, which an earlier
+    /// change may have dropped. Asking each jump for its target makes up for that.
+    private static ClassModel withJumpTargets(ClassModel type) {
+        for (var method : type.methods()) {
+            method.code()
+                    .filter(code -> code.findAttribute(Attributes.stackMapTable()).isEmpty())
+                    .ifPresent(code -> code.forEach(ClassCache::findTargets));
+        }
+        return type;
+    }
+
+    private static void findTargets(CodeElement element) {
+        switch (element) {
+            case BranchInstruction jump -> jump.target();
+            case LookupSwitchInstruction jump -> {
+                jump.defaultTarget();
+                jump.cases();
+            }
+            case TableSwitchInstruction jump -> {
+                jump.defaultTarget();
+                jump.cases();
+            }
+            default -> {}
+        }
     }
 
     /// Changes a class that the program has got elsewhere.

@@ -53,6 +53,7 @@ class JavaProcess extends Guest implements Upgradable {
         this.startDate = StartDate.of(world);
         command.launch().startDate().ifPresent(startDate::set);
         command.folder().ifPresent(root -> disks.add(command.node().name(), root));
+        disks.use(command.node().name(), command.fileSystem());
     }
 
     @Override
@@ -93,15 +94,16 @@ class JavaProcess extends Guest implements Upgradable {
         }
         Kronos.observe(new ProgramStarted(++starts));
         hangs = false;
-        var loader =
-                new ProgramLoader(
-                        command,
-                        new ProcessLaunch(command.launch(), command.node().name(), startDate));
+        if (disk != null) {
+            disk.showApplication(command.launch().directories());
+        }
+        var launch = new ProcessLaunch(command.launch(), command.node().name(), startDate);
+        var loader = new ProgramLoader(command, launch);
         jvm =
                 GuestJvm.start(
                         new NodePlatform(this, command, network, disk, printed::add, this::ended),
                         loader,
-                        () -> main(loader));
+                        () -> main(loader, launch));
         lookLater(jvm);
     }
 
@@ -171,8 +173,9 @@ class JavaProcess extends Guest implements Upgradable {
         command.restartAfter().ifPresent(time -> startIn(time.toNanos()));
     }
 
-    private void main(ClassLoader loader) {
+    private void main(ProgramLoader loader, ProcessLaunch launch) {
         try {
+            launch.startAgents(loader, loader::append);
             var type = Class.forName(command.main(), true, loader);
             MainMethod.of(type).run(type, command.arguments().toArray(String[]::new));
         } catch (ReflectiveOperationException e) {

@@ -5,6 +5,7 @@ import io.faultline.model.Guest;
 import io.faultline.model.OwnActor;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.launch.LaunchSpec;
 
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.Optional;
 /// @param launch its JVM options, and the commands that it can run
 /// @param nativeLibraries parts of the file names of the JNI libraries that it may load besides the
 ///   built-in ones
+/// @param fileSystem what a power failure may do to its unsynced changes
 /// @param runEnds when the run ends, if that is known: its threads are checked a last time then
 /// @param versions the other versions to which a restart can switch, by name
 public record ProcessSpec(
@@ -45,6 +47,7 @@ public record ProcessSpec(
         Duration stepTime,
         LaunchSpec launch,
         List<String> nativeLibraries,
+        FileSystemModel fileSystem,
         Optional<Duration> runEnds,
         Map<String, Executable> versions)
         implements OwnActor {
@@ -86,6 +89,7 @@ public record ProcessSpec(
                 stepTime,
                 LaunchSpec.PLAIN,
                 List.of(),
+                FileSystemModel.LINUX,
                 Optional.empty(),
                 Map.of());
     }

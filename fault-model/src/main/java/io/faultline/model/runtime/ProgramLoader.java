@@ -10,6 +10,7 @@ import io.faultline.model.runtime.patch.NativeMethods;
 import io.faultline.model.runtime.patch.Replacements;
 
 import java.io.File;
+import java.io.IOException;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.net.MalformedURLException;
@@ -35,6 +36,9 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
     private final ClassCache known;
     private final Launch launch;
 
+    /// Whether an agent has added a jar, which only the process itself can read.
+    private boolean isExtended;
+
     /// Classes of a program, which finds them where its machine has its libraries.
     ProgramLoader(ProcessSpec command, Launch launch) {
         var libraries = new LibraryDirectory(command.classPath());
@@ -54,6 +58,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                                         isInterruptible,
                                         (_, _) -> false),
                         command.launch().options().assertions(),
+                        launch.agents() != null,
                         hasFolder ? libraries::seen : UnaryOperator.identity());
     }
 
@@ -71,6 +76,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                         " of an actor",
                         () -> new CallRedirector(REPLACEMENTS, new NativeMethods(), false, more),
                         AssertionRules.DISABLED,
+                        false,
                         UnaryOperator.identity());
     }
 
@@ -127,11 +133,17 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
         }
     }
 
+    /// Adds a jar among the program's files to its class path.
+    void append(URL jar) {
+        addURL(jar);
+        isExtended = true;
+    }
+
     /// The parent is asked first, but not again for what it did not have when an earlier start
-    /// asked.
+    /// asked, unless agents may have added to it.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!known.has(name)) {
+        if (!known.has(name) || launch != null && launch.agents() != null) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -143,6 +155,9 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         var type = known.find(name);
+        if (type == null && isExtended) {
+            return super.findClass(name);
+        }
         if (type == null) {
             throw new ClassNotFoundException(name);
         }
@@ -164,12 +179,15 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
 
     @Override
     public URL findResource(String name) {
-        return known.resource(name);
+        var found = known.resource(name);
+        return found == null && isExtended ? super.findResource(name) : found;
     }
 
     @Override
-    public Enumeration<URL> findResources(String name) {
-        return Collections.enumeration(known.resources(name));
+    public Enumeration<URL> findResources(String name) throws IOException {
+        return isExtended
+                ? super.findResources(name)
+                : Collections.enumeration(known.resources(name));
     }
 
     @Override

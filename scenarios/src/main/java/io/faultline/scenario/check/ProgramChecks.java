@@ -56,6 +56,7 @@ final class ProgramChecks extends Checks {
             for (var name : programs.programs().keySet()) {
                 programs.allVersions(name)
                         .forEach(version -> checkProgram(programs, name, version));
+                checkAgents(programs, name);
             }
         }
         checkActors(programs);
@@ -82,6 +83,18 @@ final class ProgramChecks extends Checks {
                 .ifPresent(setting ->
                         missing.or(() -> programs.mistake(name, version))
                                 .ifPresent(problem -> problems.add(setting.place(), problem)));
+    }
+
+    private void checkAgents(Programs programs, String name) {
+        var own = "programs." + name;
+        var setting =
+                Stream.of(own + ".jvmOptions", own + ".environment", "programs.jvmOptions", own)
+                        .flatMap(path -> bindings.at(path, Object.class).stream())
+                        .findFirst()
+                        .orElseThrow();
+        programs.allVersions(name)
+                .flatMap(version -> programs.agentMistake(name, version).stream())
+                .forEach(problem -> problems.add(setting.place(), problem));
     }
 
     /// A restart must not switch to a version that a program lacks, or it would test nothing.

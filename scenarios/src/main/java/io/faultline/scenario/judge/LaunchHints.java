@@ -7,7 +7,14 @@ import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 
+import java.text.ParsePosition;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,10 +30,44 @@ final class LaunchHints {
                     "module ([\\w.]+) does not (\"opens|\"exports|export|open) ([\\w.]+)\"? to"
                             + " unnamed module");
 
+    /// The format of `Date.toString`.
+    private static final DateTimeFormatter DATE_TO_STRING =
+            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
+
     private LaunchHints() {}
 
     static void addTo(List<Judgement> judgements, Trace trace) {
         closedPackage(judgements, trace).ifPresent(hint -> add(judgements, "JVM options", hint));
+        earlyClock(trace).ifPresent(hint -> add(judgements, "start date", hint));
+    }
+
+    /// A certificate that was made for the scenario is usually newer than the default start date.
+    private static Optional<String> earlyClock(Trace trace) {
+        for (var entry : trace.only(Printed.class, UncaughtException.class)) {
+            var text =
+                    switch (entry.what()) {
+                        case UncaughtException(_, var exception, var stack) -> exception + stack;
+                        case Printed(var line, _) -> line;
+                        default -> "";
+                    };
+            if (text.contains("CertificateNotYetValidException") || text.contains("NotBefore: ")) {
+                return Optional.of(
+                        "%s has a certificate that is not valid yet on the simulated clock; set programs.startDate%s"
+                                .formatted(entry.actor(), dayAfterNotBefore(text)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String dayAfterNotBefore(String text) {
+        var label = "NotBefore: ";
+        try {
+            var position = new ParsePosition(text.indexOf(label) + label.length());
+            var date = ZonedDateTime.from(DATE_TO_STRING.parse(text, position));
+            return ": " + LocalDate.ofInstant(date.toInstant(), ZoneOffset.UTC).plusDays(1);
+        } catch (DateTimeException _) {
+            return " to a later date";
+        }
     }
 
     /// Libraries probe for access and log the refusal, so printed lines count only for a program

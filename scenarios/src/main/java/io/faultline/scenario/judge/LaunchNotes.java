@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
 import io.faultline.report.verdict.Answer;
@@ -15,22 +16,30 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Reports where programs did not run as on a real host: ignored JVM options, and subprocesses.
+/// Reports where programs did not run as on a real host: ignored JVM options, the limits of agents,
+/// and subprocesses.
 public record LaunchNotes(Programs programs, Trace trace) {
 
     private static final int MAX_COMMANDS = 4;
     private static final int MAX_COMMAND_LENGTH = 80;
+
+    private static final String AGENT_LIMITS =
+            "instrumented application classes as they were loaded, but not those of the JDK, such"
+                    + " as java.net.http and executors";
 
     /// Adds the notes as checks that hold, and hints to the checks that do not.
     public void addTo(List<Judgement> judgements) {
         LaunchHints.addTo(judgements, trace);
         var ignored =
                 programs.programs().keySet().stream()
-                        .flatMap(name -> programs.jvmOptions(name).ignored().stream())
+                        .flatMap(name -> programs.ignoredOptions(name).stream())
                         .toList();
         if (!ignored.isEmpty()) {
             judgements.add(
                     note("JVM options", "without effect: " + JvmOptionSettings.describe(ignored)));
+        }
+        if (trace.has(AgentStarted.class)) {
+            judgements.add(note("Java agents", AGENT_LIMITS));
         }
         if (trace.has(SubprocessExited.class) || trace.has(SubprocessNotFound.class)) {
             judgements.add(note("subprocesses", subprocesses()));

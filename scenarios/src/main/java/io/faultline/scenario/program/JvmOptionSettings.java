@@ -2,6 +2,7 @@ package io.faultline.scenario.program;
 
 import io.faultline.model.runtime.launch.JvmOptions;
 import io.faultline.model.runtime.launch.JvmOptions.Ignored;
+import io.faultline.model.runtime.launch.OptionVariable;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.format.Inputs;
 import io.faultline.scenario.format.Place;
@@ -16,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Checks the JVM options of one scenario where they are written, and remarks on the ignored ones.
 public final class JvmOptionSettings {
@@ -35,9 +35,7 @@ public final class JvmOptionSettings {
     void check(Mapping settings) {
         settings.get(KEY).ifPresent(this::checkList);
         if (settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment) {
-            Stream.concat(
-                            ProgramLaunch.LEADING_VARIABLES.stream(),
-                            Stream.of(ProgramLaunch.TRAILING_VARIABLE))
+            ProgramLaunch.VARIABLES.stream()
                     .flatMap(name -> environment.get(name).stream())
                     .forEach(this::checkVariable);
         }
@@ -63,11 +61,9 @@ public final class JvmOptionSettings {
         if (value instanceof Scalar(var place, var text, var type)
                 && type != Yaml.Type.REFUSED
                 && type != Yaml.Type.NULL) {
-            try {
-                parse(place, JvmOptions.split(text));
-            } catch (IllegalArgumentException e) {
-                inputs.problems().add(place, e.getMessage());
-            }
+            var variable = OptionVariable.of(text);
+            parse(place, variable.supported());
+            ignored.addAll(variable.unsupported());
         }
     }
 

@@ -1,61 +1,224 @@
 package io.faultline.scenario.program;
 
 import io.faultline.jdk.Launch.CommandResult;
+import io.faultline.model.Changed;
 import io.faultline.model.runtime.Executable;
+import io.faultline.model.runtime.launch.AgentSpec;
 import io.faultline.model.runtime.launch.JarManifest;
 import io.faultline.model.runtime.launch.JvmOptions;
+import io.faultline.model.runtime.launch.JvmOptions.Ignored;
 import io.faultline.model.runtime.launch.LaunchSpec;
+import io.faultline.model.runtime.launch.OptionVariable;
 import io.faultline.scenario.format.Literal;
 
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Combines the sources of a program's JVM options, as the `java` command does.
+/// Combines a program's JVM options, manifest and agents, as the `java` command does.
 ///
 /// @param sharedOptions the `jvmOptions` of all programs
 /// @param sharedAssertions the `enableAssertions` of all programs
 public record ProgramLaunch(
-        ProgramSettings settings, List<String> sharedOptions, boolean sharedAssertions) {
+        ProgramSettings settings,
+        List<String> sharedOptions,
+        boolean sharedAssertions,
+        Optional<Instant> startDate) {
 
-    /// The environment variables whose options come before the command line, in order.
-    static final List<String> LEADING_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+    private static final String TOOL_VARIABLE = "JAVA_TOOL_OPTIONS";
+    private static final String LAUNCHER_VARIABLE = "JDK_JAVA_OPTIONS";
+    private static final String OVERRIDING_VARIABLE = "_JAVA_OPTIONS";
 
-    /// The environment variable whose options come after it.
-    static final String TRAILING_VARIABLE = "_JAVA_OPTIONS";
+    /// The environment variables that hold JVM options.
+    static final List<String> VARIABLES =
+            List.of(TOOL_VARIABLE, LAUNCHER_VARIABLE, OVERRIDING_VARIABLE);
+
+    /// Where a program sees its class path.
+    private static final String JARS = "/usr/share/java/";
+
+    private static final String WHERE =
+            "give its path relative to the scenario file, or the name of a jar in classPath or"
+                    + " libraries";
+
+    /// Keeps the real paths of agents out of the run.
+    private static final AgentPaths AS_SEEN =
+            new AgentPaths(path -> JARS + new File(path).getName());
 
     /// The options that the scenario gives the program. A later one overrides an earlier one.
     public JvmOptions options() {
-        var words = new ArrayList<String>();
-        LEADING_VARIABLES.forEach(name -> words.addAll(variable(name)));
+        var words = new ArrayList<>(variable(TOOL_VARIABLE).supported());
+        words.addAll(variable(LAUNCHER_VARIABLE).supported());
         words.addAll(sharedOptions);
         settings.jvmOptions().ifPresent(words::addAll);
-        words.addAll(variable(TRAILING_VARIABLE));
+        words.addAll(variable(OVERRIDING_VARIABLE).supported());
         var options = JvmOptions.parse(words, sharedAssertions);
         return settings.enableAssertions().map(options::withAssertions).orElse(options);
     }
 
-    private List<String> variable(String name) {
-        return JvmOptions.split(settings.environment().getOrDefault(name, new Literal("")).text());
+    private OptionVariable variable(String name) {
+        return OptionVariable.of(settings.environment().getOrDefault(name, new Literal("")).text());
+    }
+
+    /// The options that have no effect.
+    ///
+    /// @param classPath is asked for only if the program has agents
+    public List<Ignored> ignored(Supplier<List<Path>> classPath) {
+        var options = options();
+        var all = new ArrayList<>(options.ignored());
+        VARIABLES.forEach(name -> all.addAll(variable(name).unsupported()));
+        for (var agent : options.agents()) {
+            if (find(agent.jar(), classPath.get()).isEmpty()) {
+                all.add(new Ignored("-javaagent:" + agent.jar(), "there is no such jar; " + WHERE));
+            }
+        }
+        return all;
+    }
+
+    /// The program's environment variables.
+    public Map<String, String> environment() {
+        var variables = new LinkedHashMap<String, String>();
+        settings.environment().forEach((name, value) -> variables.put(name, value.text()));
+        VARIABLES.forEach(
+                name -> variables.computeIfPresent(name, (_, text) -> AS_SEEN.inVariable(text)));
+        return variables;
     }
 
     /// The program's code and launch settings. The manifest of the first jar applies if it names
     /// the main class, as with `java -jar`.
-    public Executable executable(List<Path> classPath) {
+    ///
+    /// @throws IllegalArgumentException if an agent is missing or invalid
+    public Executable executable(List<Path> given) {
         var main = settings.main().orElseThrow();
-        var options =
-                classPath.stream()
+        var manifest =
+                given.stream()
                         .findFirst()
                         .map(JarManifest::of)
-                        .filter(manifest -> manifest.get("Main-Class").equals(main))
-                        .map(manifest -> manifest.addTo(options()))
-                        .orElseGet(this::options);
+                        .filter(it -> it.get("Main-Class").equals(main));
+        var options = manifest.map(it -> it.addTo(options())).orElseGet(this::options);
+        var classPath = new ArrayList<>(given);
+        var agents = new ArrayList<AgentSpec>();
+        for (var agent : options.agents()) {
+            locate(agent, given)
+                    .ifPresent(jar -> {
+                        agents.add(JarManifest.of(jar).agent(agent));
+                        if (!classPath.contains(jar)) {
+                            classPath.add(jar);
+                        }
+                    });
+        }
+        manifest.flatMap(JarManifest::launcherAgent).ifPresent(agents::add);
+        var arguments = options.arguments().stream().map(AS_SEEN::inOption).toList();
+        var launch =
+                new LaunchSpec(
+                        Changed.in(options, "arguments", arguments),
+                        agents,
+                        commands(),
+                        directories(classPath),
+                        startDate);
+        return new Executable(List.copyOf(classPath), main, launch);
+    }
+
+    /// Why an agent cannot start, if one cannot.
+    public Optional<String> agentMistake(List<Path> classPath) {
+        try {
+            for (var agent : options().agents()) {
+                locate(agent, classPath).ifPresent(jar -> JarManifest.of(jar).agent(agent));
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /// The jars of the agents that are given by their real paths.
+    public Stream<Path> agentFiles() {
+        return options().agents().stream()
+                .map(JvmOptions.Agent::jar)
+                .filter(jar -> !jar.startsWith(JARS) && AgentPaths.isRealFile(jar))
+                .map(Path::of);
+    }
+
+    /// Returns nothing if the jar is missing and only an environment variable names it.
+    private Optional<Path> locate(JvmOptions.Agent agent, List<Path> classPath) {
+        var found = find(agent.jar(), classPath);
+        var listed = new ArrayList<>(sharedOptions);
+        settings.jvmOptions().ifPresent(listed::addAll);
+        if (found.isEmpty() && JvmOptions.parse(listed, false).agents().contains(agent)) {
+            throw new IllegalArgumentException(
+                    "there is no agent jar '%s'; %s".formatted(agent.jar(), WHERE));
+        }
+        return found;
+    }
+
+    /// Finds the jar of an agent: as a real file, in the program's files, or by its name on the
+    /// class path.
+    private Optional<Path> find(String jar, List<Path> classPath) {
+        var name = new File(jar).getName();
+        return Stream.of(
+                        Stream.of(jar).filter(it -> !it.startsWith(JARS)),
+                        settings.files().flatMap(ProgramFiles::folder).stream()
+                                .map(folder -> folder + "/" + jar),
+                        classPath.stream()
+                                .filter(place -> name.equals("" + place.getFileName()))
+                                .map(place -> place.toAbsolutePath().toString()),
+                        Stream.of(jar))
+                .flatMap(places -> places)
+                .filter(AgentPaths::isRealFile)
+                .findFirst()
+                .map(place -> Path.of(place).normalize());
+    }
+
+    private Map<String, CommandResult> commands() {
         var commands = new HashMap<String, CommandResult>(); // looked up, never iterated
         settings.commands()
                 .ifPresent(all -> all.forEach((line, it) -> commands.put(line, it.result())));
-        return new Executable(
-                classPath, main, new LaunchSpec(options, commands, List.of(), Optional.empty()));
+        return commands;
+    }
+
+    /// The directories of the class path, except Faultline's cache and Maven's repository.
+    private static List<Path> directories(List<Path> classPath) {
+        var cache = UserCache.folder().toAbsolutePath().normalize();
+        return classPath.stream()
+                .map(place -> place.toAbsolutePath().normalize())
+                .filter(place -> !place.startsWith(cache))
+                .map(Path::getParent)
+                .filter(Objects::nonNull)
+                .distinct()
+                .filter(directory -> !isInMavenRepository(directory))
+                .toList();
+    }
+
+    /// The jars in and below the directory of an executable jar that has a `Class-Path`. Such a jar
+    /// may only be a launcher for the others, as with Quarkus.
+    public static Stream<Path> jarsAround(List<Path> classPath) {
+        return classPath.stream()
+                .limit(1)
+                .filter(jar -> {
+                    var manifest = JarManifest.of(jar);
+                    return !manifest.get("Main-Class").isEmpty()
+                            && !manifest.get("Class-Path").isEmpty();
+                })
+                .flatMap(jar -> directories(List.of(jar)).stream())
+                .flatMap(directory -> ClassPath.files(directory).stream())
+                .filter(file -> file.toString().endsWith(".jar") && Files.isRegularFile(file))
+                .sorted();
+    }
+
+    private static boolean isInMavenRepository(Path version) {
+        var artifact = version.getParent();
+        return artifact != null
+                && Files.exists(
+                        version.resolve(
+                                artifact.getFileName() + "-" + version.getFileName() + ".pom"));
     }
 }

@@ -38,7 +38,7 @@ public record ProgramPaths(Inputs inputs) {
         if (!(scenario.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
             return scenario;
         }
-        var found = changed(programs, CLASS_PATH, this::classPath);
+        var found = changed(withAgents(programs), CLASS_PATH, this::classPath);
         var names = new ArrayList<Yaml>();
         var projects = new ProjectSettings(inputs);
         var options = new JvmOptionSettings(inputs);
@@ -48,7 +48,7 @@ public record ProgramPaths(Inputs inputs) {
                 options.check(program);
                 var built =
                         projects.fill(
-                                changed(program, CLASS_PATH, this::classPath),
+                                changed(withAgents(program), CLASS_PATH, this::classPath),
                                 program.get("like").isPresent());
                 var own =
                         changed(
@@ -66,6 +66,12 @@ public record ProgramPaths(Inputs inputs) {
         return scenario.with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
                 .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));
+    }
+
+    private Mapping withAgents(Mapping settings) {
+        var place = settings.get("jvmOptions").orElse(settings).place();
+        return new AgentPaths(path -> ClassPath.inFull(Path.of(path), folder(place)).toString())
+                .in(settings);
     }
 
     private Yaml versions(Yaml given, ProjectSettings projects) {
@@ -159,6 +165,14 @@ public record ProgramPaths(Inputs inputs) {
     }
 
     private Yaml classPath(Yaml given) {
+        if (given instanceof Sequence list) {
+            inputs.problems()
+                    .add(
+                            list.place(),
+                            "classPath must be one text with ':' between its entries, as in"
+                                    + " classes:lib/*; got a list");
+            return new Scalar(list.place(), "", Yaml.Type.REFUSED);
+        }
         if (!(given instanceof Scalar(var place, var text, var type))) {
             return given;
         }

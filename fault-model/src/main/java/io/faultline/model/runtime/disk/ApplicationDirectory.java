@@ -1,5 +1,7 @@
 package io.faultline.model.runtime.disk;
 
+import io.faultline.jdk.GuestJvm;
+
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,11 +40,14 @@ final class ApplicationDirectory {
         }
     }
 
-    /// A directory that holds the roots of the programs, such as `/tmp`, stays hidden.
+    /// The user's home, directories such as `/usr`, and those with the programs' roots stay hidden.
     private void mount(String name, Path directory) {
-        var real = FileTree.canonical(directory.toString());
-        if (!Path.of(root).startsWith(real)) {
-            mounts.add(new Mount(name, real));
+        var real = Path.of(FileTree.canonical(directory.toString()));
+        var home = FileTree.canonical(System.getProperty("user.home"));
+        if (real.getNameCount() > 1
+                && !Path.of(home).startsWith(real)
+                && !Path.of(root).startsWith(real)) {
+            mounts.add(new Mount(name, real.toString()));
         }
     }
 
@@ -62,14 +67,24 @@ final class ApplicationDirectory {
         var candidates = mounts.stream().filter(mount -> mount.name.equals(name)).toList();
         for (var mount : candidates) {
             if (new File(mount.real + first).exists()) {
-                return mount.real + rest;
+                return isShown(mount, rest) ? mount.real + rest : root + rest;
             }
         }
         return candidates.isEmpty() ? null : root + rest;
     }
 
+    /// Hidden files are not shown, nor what a symbolic link reaches outside the directory.
+    private static boolean isShown(Mount mount, String rest) {
+        return !rest.contains("/.") && isIn(mount.real, FileTree.canonical(mount.real + rest));
+    }
+
     /// What the program calls a real file outside its root.
     String seen(String real) {
+        var jvm = GuestJvm.here();
+        return jvm == null ? name(real) : jvm.outside(() -> name(real));
+    }
+
+    private String name(String real) {
         for (var mount : mounts) {
             if (isIn(mount.real, real)) {
                 var name = mount.name + real.substring(mount.real.length());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -43,6 +44,37 @@ public final class JarManifest {
                 .filter(JvmOptionParser::exists)
                 .forEach(packages::add);
         return Changed.in(options, "packages", packages);
+    }
+
+    /// The agent that this manifest describes.
+    ///
+    /// @throws IllegalArgumentException if it describes none
+    public AgentSpec agent(JvmOptions.Agent option) {
+        return agent("Premain-Class", "premain", option.argument())
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "the agent '%s' must have Premain-Class in its manifest"
+                                        .formatted(option.jar())));
+    }
+
+    /// The agent that `java -jar` starts before `main`.
+    public Optional<AgentSpec> launcherAgent() {
+        return agent("Launcher-Agent-Class", "agentmain", "");
+    }
+
+    private Optional<AgentSpec> agent(String attribute, String method, String argument) {
+        var bootClassPath =
+                Stream.of(get("Boot-Class-Path").split(" ")).filter(it -> !it.isEmpty()).toList();
+        return Optional.of(get(attribute))
+                .filter(name -> !name.isEmpty())
+                .map(name ->
+                        new AgentSpec(
+                                name,
+                                method,
+                                argument,
+                                Boolean.parseBoolean(get("Can-Retransform-Classes")),
+                                Boolean.parseBoolean(get("Can-Redefine-Classes")),
+                                bootClassPath));
     }
 
     private Stream<PackageAccess> packages(String attribute, boolean isOpen) {

@@ -30,12 +30,17 @@ final class JvmOptionParser {
     private static final Set<String> ALWAYS_ON =
             Set.of(
                     "-server",
+                    "-Dfile.encoding=UTF-8",
+                    "-Djava.io.tmpdir=/tmp",
+                    "-Djava.net.preferIPv6Addresses=false",
                     "-dsa",
                     "-disablesystemassertions",
                     "--enable-preview",
                     "--finalization=disabled",
                     "--illegal-native-access=allow",
                     "--sun-misc-unsafe-memory-access=allow");
+
+    private static final List<String> WITH_FREE_TEXT = List.of("-D", "-XX:On", "-javaagent:");
 
     private static final Set<String> ALL_MODULES = Set.of("java.se", "ALL-DEFAULT", "ALL-SYSTEM");
 
@@ -120,8 +125,19 @@ final class JvmOptionParser {
                             "--finalization=",
                             "--illegal-access=",
                             "--illegal-native-access=",
-                            "--sun-misc-unsafe-memory-access=",
-                            "-Djava.system.class.loader="));
+                            "--sun-misc-unsafe-memory-access="),
+                    new Rule(
+                            "the property is set, but the shared JDK has already read it",
+                            "-Dfile.encoding=",
+                            "-Djava.io.tmpdir=",
+                            "-Djava.locale.providers=",
+                            "-Djava.net.preferIPv6Addresses=",
+                            "-Djava.system.class.loader=",
+                            "-Djdk.serialFilter",
+                            "-Djdk.util.jar.",
+                            "-Djdk.virtualThreadScheduler.",
+                            "-Dline.separator=",
+                            "-Duser.dir="));
 
     private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
@@ -161,11 +177,12 @@ final class JvmOptionParser {
         if (remedy != null) {
             throw refusal(option, remedy);
         }
-        if (!option.startsWith("-D") && option.matches("(?s).*\\s-.*")) {
+        if (WITH_FREE_TEXT.stream().noneMatch(option::startsWith)
+                && option.matches("(?s).*\\s-.*")) {
             throw new IllegalArgumentException(
                     "each item must be one JVM option; got '%s'".formatted(option));
         }
-        var reason = Rule.find(REASONS, option);
+        var reason = ALWAYS_ON.contains(option) ? null : Rule.find(REASONS, option);
         if (reason != null) {
             ignored.add(new Ignored(option, reason));
         }
@@ -196,6 +213,7 @@ final class JvmOptionParser {
             case "--enable-native-access" -> {}
             case "-ea", "-enableassertions" -> assertions(value, true);
             case "-da", "-disableassertions" -> assertions(value, false);
+            case "-javaagent" -> agent(option, value);
             default ->
                     throw refusal(
                             option,
@@ -212,6 +230,15 @@ final class JvmOptionParser {
                 scope.isEmpty()
                         ? assertions.withDefault(isEnabled)
                         : assertions.with(scope, isEnabled);
+    }
+
+    private void agent(String option, String value) {
+        var parts = value.split("=", 2);
+        if (parts[0].isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'%s' must name a jar, as in -javaagent:agent.jar".formatted(option));
+        }
+        agents.add(new Agent(parts[0], parts.length == 1 ? null : parts[1]));
     }
 
     private void access(String option, String value, boolean isOpen) {

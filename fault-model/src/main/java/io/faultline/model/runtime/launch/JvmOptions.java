@@ -30,8 +30,7 @@ public record JvmOptions(
     ///
     /// @param jar the path of its jar
     /// @param argument what follows `=` in the option; null if nothing does
-    /// @param isOfLauncher whether it is the `Launcher-Agent-Class` of the application's jar
-    public record Agent(String jar, String argument, boolean isOfLauncher) {}
+    public record Agent(String jar, String argument) {}
 
     /// An option without effect.
     public record Ignored(String option, String reason) {}

@@ -15,10 +15,11 @@ import java.util.Optional;
 /// @param startDate what all clocks show when the run begins, if not the default
 public record LaunchSpec(
         JvmOptions options,
+        List<AgentSpec> agents,
         Map<String, CommandResult> commands,
         List<Path> directories,
         Optional<Instant> startDate) {
 
     public static final LaunchSpec PLAIN =
-            new LaunchSpec(JvmOptions.NONE, Map.of(), List.of(), Optional.empty());
+            new LaunchSpec(JvmOptions.NONE, List.of(), Map.of(), List.of(), Optional.empty());
 }

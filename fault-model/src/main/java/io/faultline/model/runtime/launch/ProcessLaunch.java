@@ -1,11 +1,14 @@
 package io.faultline.model.runtime.launch;
 
+import io.faultline.jdk.Agents;
 import io.faultline.jdk.Launch;
 import io.faultline.model.runtime.subprocess.Subprocesses;
 
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// One start of a program with a [LaunchSpec].
 public final class ProcessLaunch implements Launch {
@@ -13,11 +16,28 @@ public final class ProcessLaunch implements Launch {
     private final LaunchSpec spec;
     private final Subprocesses subprocesses;
     private final StartDate startDate;
+    private final ProcessAgents agents;
 
     public ProcessLaunch(LaunchSpec spec, String host, StartDate startDate) {
         this.spec = spec;
         this.subprocesses = new Subprocesses(host, spec.commands());
         this.startDate = startDate;
+        this.agents = spec.agents().isEmpty() ? null : new ProcessAgents(spec.agents());
+    }
+
+    /// Starts the Java agents; to be called on the main thread, before `main`.
+    ///
+    /// @param classPath appends a jar to the class path of the loader
+    public void startAgents(ClassLoader loader, Consumer<URL> classPath)
+            throws ReflectiveOperationException {
+        if (agents != null) {
+            agents.start(loader, classPath);
+        }
+    }
+
+    @Override
+    public Agents agents() {
+        return agents;
     }
 
     @Override

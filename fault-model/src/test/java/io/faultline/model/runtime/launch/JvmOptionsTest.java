@@ -37,6 +37,12 @@ class JvmOptionsTest {
     }
 
     @Test
+    void anOptionThatStatesWhatAlwaysHoldsNeedsNoNote() {
+        assertThat(parse("--finalization=disabled", "-Dfile.encoding=UTF-8", "-server").ignored())
+                .isEmpty();
+    }
+
+    @Test
     void theLastValueOfAPropertyCounts() {
         assertThat(parse("-Da=1", "-Db", "-Da=x=y -z").properties())
                 .isEqualTo(Map.of("a", "x=y -z", "b", ""));
@@ -67,6 +73,8 @@ class JvmOptionsTest {
     @CsvSource({
         "-Xmx2g, share one JVM",
         "-XX:+UseZGC, share one JVM",
+        "-XX:OnOutOfMemoryError=kill -9 %p, share one JVM",
+        "-Dfile.encoding=ISO-8859-1, has already read it",
         "-Xlog:gc*, share one JVM",
         "--add-opens=java.base/java.noi=ALL-UNNAMED, no such package",
         "--add-opens=java.base/java.nio=io.netty.common, must be ALL-UNNAMED"

@@ -1,0 +1,33 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.misc.Unsafe;
+
+/// The user that runs a program, as `UnixLoginModule` sees it. Hadoop logs in that way.
+public final class ProgramUser {
+
+    private static final String UNIX_SYSTEM = "com.sun.security.auth.module.UnixSystem";
+
+    /// What the built-in `id` prints, too.
+    private static final long ID = 1000;
+
+    private ProgramUser() {}
+
+    /// The library only has the function that [#getUnixInfo] replaces.
+    @InPlaceOf(value = System.class, in = UNIX_SYSTEM, forPrograms = true)
+    public static void loadLibrary(String name) {}
+
+    @InPlaceOf(type = UNIX_SYSTEM, forPrograms = true)
+    public static void getUnixInfo(Object system) {
+        var unsafe = Unsafe.getUnsafe();
+        var type = system.getClass();
+        while (!type.getName().equals(UNIX_SYSTEM)) {
+            type = type.getSuperclass();
+        }
+        unsafe.putReference(system, unsafe.objectFieldOffset(type, "username"), "user");
+        unsafe.putLong(system, unsafe.objectFieldOffset(type, "uid"), ID);
+        unsafe.putLong(system, unsafe.objectFieldOffset(type, "gid"), ID);
+        unsafe.putReference(system, unsafe.objectFieldOffset(type, "groups"), new long[] {ID});
+    }
+}

@@ -1,0 +1,213 @@
+package io.faultline.model.runtime.launch;
+
+import io.faultline.jdk.Agents;
+
+import java.io.File;
+import java.lang.instrument.ClassDefinition;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.instrument.UnmodifiableModuleException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+
+/// The `Instrumentation` of one agent. Its transformers see the classes that the process loads
+/// afterwards. A class that is already loaded, or belongs to the shared JDK, is not modifiable.
+final class AgentInstrumentation implements Instrumentation {
+
+    /// Where a program sees the agent's jar.
+    private static final String JARS = "/usr/share/java";
+
+    private final AgentSpec spec;
+    private final ProcessAgents process;
+    private final BootstrapLoader bootstrap;
+    private final Consumer<URL> classPath;
+    private final Agents.Internals jdk;
+    private final List<ClassFileTransformer> plain = new ArrayList<>();
+    private final List<ClassFileTransformer> retransforming = new ArrayList<>();
+
+    AgentInstrumentation(
+            AgentSpec spec,
+            ProcessAgents process,
+            BootstrapLoader bootstrap,
+            Consumer<URL> classPath)
+            throws ReflectiveOperationException {
+        this.spec = spec;
+        this.process = process;
+        this.bootstrap = bootstrap;
+        this.classPath = classPath;
+        this.jdk = Agents.Internals.create();
+        for (var jar : spec.bootClassPath()) {
+            bootstrap.append(url(Path.of(JARS).resolve(jar).toString()));
+        }
+    }
+
+    private static URL url(String file) {
+        try {
+            return new File(file).toURI().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(file, e);
+        }
+    }
+
+    List<ClassFileTransformer> transformers(boolean canRetransform) {
+        return canRetransform ? retransforming : plain;
+    }
+
+    @Override
+    public void addTransformer(ClassFileTransformer transformer, boolean canRetransform) {
+        if (canRetransform) {
+            require(spec.canRetransform(), "Can-Retransform-Classes");
+        }
+        transformers(canRetransform).add(Objects.requireNonNull(transformer));
+    }
+
+    @Override
+    public void addTransformer(ClassFileTransformer transformer) {
+        addTransformer(transformer, false);
+    }
+
+    @Override
+    public boolean removeTransformer(ClassFileTransformer transformer) {
+        return plain.remove(transformer) || retransforming.remove(transformer);
+    }
+
+    @Override
+    public boolean isRetransformClassesSupported() {
+        return spec.canRetransform();
+    }
+
+    @Override
+    public void retransformClasses(Class<?>... classes) throws UnmodifiableClassException {
+        require(spec.canRetransform(), "Can-Retransform-Classes");
+        if (classes.length > 0) {
+            throw unmodifiable(classes[0]);
+        }
+    }
+
+    @Override
+    public boolean isRedefineClassesSupported() {
+        return spec.canRedefine();
+    }
+
+    @Override
+    public void redefineClasses(ClassDefinition... definitions) throws UnmodifiableClassException {
+        require(spec.canRedefine(), "Can-Redefine-Classes");
+        if (definitions.length > 0) {
+            throw unmodifiable(definitions[0].getDefinitionClass());
+        }
+    }
+
+    private static void require(boolean capability, String attribute) {
+        if (!capability) {
+            throw new UnsupportedOperationException(
+                    "the agent's manifest must have " + attribute + ": true");
+        }
+    }
+
+    private static UnmodifiableClassException unmodifiable(Class<?> type) {
+        return new UnmodifiableClassException(
+                type.getName()
+                        + " cannot be modified: in Faultline, an agent transforms application"
+                        + " classes when they are loaded; configure the agent to skip this class,"
+                        + " or remove the agent");
+    }
+
+    @Override
+    public boolean isModifiableClass(Class<?> type) {
+        Objects.requireNonNull(type);
+        return false;
+    }
+
+    @Override
+    public Class<?>[] getAllLoadedClasses() {
+        return process.classes().toArray(Class<?>[]::new);
+    }
+
+    /// The classes that the loader has defined.
+    @Override
+    public Class<?>[] getInitiatedClasses(ClassLoader loader) {
+        var defining = loader == null ? bootstrap : loader;
+        return process.classes().stream()
+                .filter(type -> defining.equals(type.getClassLoader()))
+                .toArray(Class<?>[]::new);
+    }
+
+    @Override
+    public long getObjectSize(Object object) {
+        return jdk.sizeOf(object);
+    }
+
+    @Override
+    public void appendToBootstrapClassLoaderSearch(JarFile jar) {
+        bootstrap.append(url(jar.getName()));
+    }
+
+    @Override
+    public void appendToSystemClassLoaderSearch(JarFile jar) {
+        classPath.accept(url(jar.getName()));
+    }
+
+    @Override
+    public boolean isNativeMethodPrefixSupported() {
+        return false;
+    }
+
+    @Override
+    public void setNativeMethodPrefix(ClassFileTransformer transformer, String prefix) {
+        throw new UnsupportedOperationException(
+                "Faultline cannot wrap native methods; configure the agent to skip them");
+    }
+
+    @Override
+    public void redefineModule(
+            Module module,
+            Set<Module> reads,
+            Map<String, Set<Module>> exports,
+            Map<String, Set<Module>> opens,
+            Set<Class<?>> uses,
+            Map<Class<?>, List<Class<?>>> provides) {
+        if (!module.isNamed()) {
+            return;
+        }
+        var others =
+                Stream.concat(
+                        reads.stream(),
+                        Stream.concat(exports.values().stream(), opens.values().stream())
+                                .flatMap(Set::stream));
+        if (isShared(module)
+                && (!uses.isEmpty()
+                        || !provides.isEmpty()
+                        || others.anyMatch(AgentInstrumentation::isShared))) {
+            throw new UnmodifiableModuleException(
+                    module
+                            + " is shared by all programs, so it can only be opened to the"
+                            + " application's modules; remove the agent");
+        }
+        reads.forEach(other -> jdk.addReads(module, other));
+        exports.forEach((name, to) -> to.forEach(it -> jdk.grant(module, name, it, false)));
+        opens.forEach((name, to) -> to.forEach(it -> jdk.grant(module, name, it, true)));
+        uses.forEach(service -> jdk.addUses(module, service));
+        provides.forEach((service, all) -> all.forEach(it -> jdk.addProvides(module, service, it)));
+    }
+
+    private static boolean isShared(Module module) {
+        var loader = module.getClassLoader();
+        return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+    }
+
+    @Override
+    public boolean isModifiableModule(Module module) {
+        Objects.requireNonNull(module);
+        return true;
+    }
+}

@@ -1,0 +1,93 @@
+package io.faultline.model.runtime.launch;
+
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.net.Proxy;
+import java.net.URL;
+import java.net.URLStreamHandler;
+
+/// A subclass of the JDK's connection to `http:` URLs, which agents transform instead of that
+/// shared class. Their process then opens such URLs with the result.
+final class HttpConnectionStandIn {
+
+    static final String PACKAGE = "sun.net.www.protocol.http";
+
+    /// Agents select the class by its package.
+    static final String NAME = PACKAGE + ".TransformedHttpURLConnection";
+
+    private static final ClassDesc PARENT = ClassDesc.of(PACKAGE, "HttpURLConnection");
+    private static final ClassDesc HANDLER = ClassDesc.of(PACKAGE, "Handler");
+
+    private static final MethodType CONSTRUCTOR =
+            MethodType.methodType(void.class, URL.class, Proxy.class, URLStreamHandler.class);
+
+    private HttpConnectionStandIn() {}
+
+    /// The class file to transform: it overrides the methods that send a request.
+    static byte[] original() {
+        return ClassFile.of()
+                .build(
+                        ClassDesc.of(NAME),
+                        type -> {
+                            type.withVersion(ClassFile.JAVA_8_VERSION, 0)
+                                    .withFlags(ClassFile.ACC_PUBLIC | ClassFile.ACC_SUPER)
+                                    .withSuperclass(PARENT);
+                            addConstructor(type);
+                            override(type, "connect", CD_void);
+                            override(type, "getResponseCode", CD_int);
+                            override(
+                                    type,
+                                    "getInputStream",
+                                    ClassDesc.of(InputStream.class.getName()));
+                            override(
+                                    type,
+                                    "getOutputStream",
+                                    ClassDesc.of(OutputStream.class.getName()));
+                        });
+    }
+
+    private static void addConstructor(ClassBuilder type) {
+        var own = CONSTRUCTOR.describeConstable().orElseThrow();
+        type.withMethodBody(
+                INIT_NAME,
+                own,
+                ClassFile.ACC_PUBLIC,
+                code ->
+                        code.aload(0)
+                                .aload(1)
+                                .aload(2)
+                                .aload(3)
+                                .checkcast(HANDLER)
+                                .invokespecial(
+                                        PARENT, INIT_NAME, own.changeParameterType(2, HANDLER))
+                                .return_());
+    }
+
+    private static void override(ClassBuilder type, String name, ClassDesc result) {
+        var method = MethodTypeDesc.of(result);
+        type.withMethodBody(
+                name,
+                method,
+                ClassFile.ACC_PUBLIC,
+                code ->
+                        code.aload(0)
+                                .invokespecial(PARENT, name, method)
+                                .return_(TypeKind.from(result)));
+    }
+
+    static MethodHandle constructor(Class<?> standIn) throws ReflectiveOperationException {
+        return MethodHandles.publicLookup().findConstructor(standIn, CONSTRUCTOR);
+    }
+}

@@ -1,0 +1,88 @@
+package io.faultline.model.runtime.launch;
+
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_boolean;
+
+import io.faultline.jdk.Agents;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.MethodModel;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+
+/// A class loader that agents transform instead of `java.lang.ClassLoader`, which all processes
+/// share. The result wraps `loadClass` of every loader in their process.
+///
+/// Agents such as OpenTelemetry's depend on that to inject their helper classes.
+final class LoadClassStandIn {
+
+    static final String NAME = "io.faultline.agent.TransformedClassLoader";
+
+    private static final String METHOD = "loadClass";
+    private static final ClassDesc LOADER = ClassDesc.of(ClassLoader.class.getName());
+    private static final MethodTypeDesc TYPE = MethodTypeDesc.of(CD_Class, CD_String, CD_boolean);
+    private static final MethodTypeDesc STATIC_TYPE = TYPE.insertParameterTypes(0, LOADER);
+
+    private static final ClassFile CLASS_FILE =
+            ClassFile.of(
+                    ClassFile.StackMapsOption.DROP_STACK_MAPS,
+                    ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
+
+    private LoadClassStandIn() {}
+
+    /// The class file to transform: its `loadClass` calls the loader's real one.
+    static byte[] original() {
+        var jdk = ClassDesc.of(Agents.Internals.CLASS);
+        return CLASS_FILE.build(
+                ClassDesc.of(NAME),
+                type ->
+                        type.withVersion(ClassFile.JAVA_8_VERSION, 0)
+                                .withFlags(ClassFile.ACC_PUBLIC)
+                                .withSuperclass(LOADER)
+                                .withMethodBody(
+                                        METHOD,
+                                        TYPE,
+                                        ClassFile.ACC_PROTECTED,
+                                        code ->
+                                                code.aload(0)
+                                                        .aload(1)
+                                                        .iload(2)
+                                                        .invokestatic(
+                                                                jdk,
+                                                                "loadClassUntransformed",
+                                                                STATIC_TYPE)
+                                                        .areturn()));
+    }
+
+    /// Makes the transformed method static, so that any loader can take the place of `this`.
+    static byte[] madeStatic(byte[] transformed) {
+        return CLASS_FILE.transformClass(
+                CLASS_FILE.parse(transformed),
+                (to, element) -> {
+                    if (element instanceof MethodModel method
+                            && method.methodName().equalsString(METHOD)
+                            && method.methodTypeSymbol().equals(TYPE)) {
+                        to.withMethodBody(
+                                METHOD,
+                                STATIC_TYPE,
+                                ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
+                                code -> method.code().orElseThrow().forEach(code));
+                    } else {
+                        to.with(element);
+                    }
+                });
+    }
+
+    static MethodHandle method(Class<?> standIn) throws ReflectiveOperationException {
+        return MethodHandles.publicLookup()
+                .findStatic(
+                        standIn,
+                        METHOD,
+                        MethodType.methodType(
+                                Class.class, ClassLoader.class, String.class, boolean.class));
+    }
+}

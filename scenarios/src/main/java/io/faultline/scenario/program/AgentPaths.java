@@ -1,0 +1,85 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.runtime.launch.JvmOptions;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.io.File;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Rewrites the paths of the `-javaagent` options in a scenario.
+///
+/// @param change gives the new path; it is used if the old or the new one is an absolute path of an
+///   existing file, since other paths refer to the program's class path or files
+public record AgentPaths(UnaryOperator<String> change) {
+
+    private static final String OPTION = "-javaagent:";
+    private static final String OPTIONS = "jvmOptions";
+    private static final String ENVIRONMENT = "environment";
+
+    /// The settings of a program, or the shared ones, with the new paths.
+    public Mapping in(Mapping settings) {
+        var changed =
+                settings.get(OPTIONS)
+                        .map(it -> settings.with(OPTIONS, inList(it)))
+                        .orElse(settings);
+        if (!(settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment)) {
+            return changed;
+        }
+        var variables = environment;
+        for (var name : ProgramLaunch.VARIABLES) {
+            if (environment.get(name).orElse(null)
+                    instanceof Scalar(var place, var text, var type)) {
+                variables = variables.with(name, new Scalar(place, inVariable(text), type));
+            }
+        }
+        return changed.with(ENVIRONMENT, variables);
+    }
+
+    private Yaml inList(Yaml options) {
+        return switch (options) {
+            case Sequence(var place, var items) ->
+                    new Sequence(place, items.stream().map(this::inList).toList());
+            case Scalar(var place, var text, var type) -> new Scalar(place, inOption(text), type);
+            default -> options;
+        };
+    }
+
+    String inVariable(String text) {
+        List<String> words;
+        try {
+            words = JvmOptions.split(text);
+        } catch (IllegalArgumentException _) {
+            return text; // JvmOptionSettings reports it.
+        }
+        var changed = words.stream().map(this::inOption).toList();
+        return changed.equals(words)
+                ? text
+                : changed.stream().map(AgentPaths::quoted).collect(Collectors.joining(" "));
+    }
+
+    private static String quoted(String word) {
+        return word.chars().anyMatch(it -> Character.isWhitespace(it) || it == '"' || it == '\'')
+                ? "'" + word.replace("'", "'\"'\"'") + "'"
+                : word;
+    }
+
+    String inOption(String option) {
+        if (!option.startsWith(OPTION)) {
+            return option;
+        }
+        var path = option.substring(OPTION.length()).split("=", 2)[0];
+        var other = path.isEmpty() || path.indexOf('\0') >= 0 ? path : change.apply(path);
+        return isRealFile(path) || isRealFile(other)
+                ? OPTION + other + option.substring(OPTION.length() + path.length())
+                : option;
+    }
+
+    static boolean isRealFile(String path) {
+        return new File(path).isAbsolute() && new File(path).isFile();
+    }
+}
