@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: zookeeper-lost-writes
 about: five ZooKeeper servers are killed and restarted at random; does each of them have every acknowledged write?
-params: { release: 3.9.3, logLevel: error }
+params: { release: 3.9.3, logLevel: info }
 programs:
   libraries:
     - org.slf4j:slf4j-simple:2.0.17
