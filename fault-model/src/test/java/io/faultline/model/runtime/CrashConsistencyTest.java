@@ -76,9 +76,10 @@ class CrashConsistencyTest {
     }
 
     @Test
+    @Tag("slow")
     void onLinuxOnlyAnOverwrittenPageOfALiveFileIsTorn() throws IOException {
         assertThat(defects(LINUX, CRASH, WholePage.class, "overwritten")).isPositive();
-        for (var page : List.of("appended", "deleted")) {
+        for (var page : List.of("appended", "hole", "deleted")) {
             assertThat(defects(LINUX, CRASH, WholePage.class, page)).as(page).isZero();
             assertThat(defects(POSIX, CRASH, WholePage.class, page)).as(page).isPositive();
         }
@@ -91,6 +92,7 @@ class CrashConsistencyTest {
     }
 
     @Test
+    @Tag("slow")
     void aSyncOfARangeLeavesOtherPagesUnsynced() throws IOException {
         for (var how : List.of("msync", "O_DSYNC")) {
             assertThat(defects(LINUX, CRASH, Range.class, how, "4096")).as(how).isPositive();
@@ -99,12 +101,14 @@ class CrashConsistencyTest {
     }
 
     @Test
+    @Tag("slow")
     void aStoreAndALaterWritePersistInOrderOnlyWithinASector() throws IOException {
         assertThat(defects(LINUX, CRASH, SameSector.class, "4096")).isPositive();
         assertThat(defects(LINUX, CRASH, SameSector.class, "8")).isZero();
     }
 
     @Test
+    @Tag("slow")
     void onlyASyncedFileAndAnAtomicRenameSurviveAPowerFailure() throws IOException {
         assertThat(defects(LINUX, CRASH, Replace.class, "unsynced")).isPositive();
         assertThat(defects(LINUX, CRASH, Replace.class, "delete first")).isPositive();
@@ -122,6 +126,7 @@ class CrashConsistencyTest {
     }
 
     @Test
+    @Tag("slow")
     void noCallStallsWithoutAKillOrCrash() throws IOException {
         var run = plan(LINUX, new GracefulStop(HERE), Replace.class, "in place");
         assertThat(defects(run)).isZero();
@@ -137,6 +142,7 @@ class CrashConsistencyTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyLinuxPersistsARenameWithALaterChangeToTheJournal() throws IOException {
         for (var synced : List.of("state", "appended")) {
             assertThat(defects(LINUX, CRASH, Rename.class, synced)).as(synced).isZero();
@@ -160,6 +166,7 @@ class CrashConsistencyTest {
     }
 
     @Test
+    @Tag("slow")
     void theDataOfAFailedFsyncIsLostUnlessItIsWrittenAgain() throws IOException {
         var run = failingOnce(CRASH, "sync again");
         assertThat(defects(run)).isEqualTo(FAULTS);

@@ -190,6 +190,20 @@ class LinuxFilesTest {
         assertThat(printed(run.until(500))).containsExactly("new", "new", "stale");
     }
 
+    static class Interrupted {
+        public static void main(String[] args) throws IOException {
+            Thread.currentThread().interrupt();
+            try (var out = new FileOutputStream("file")) {
+                Call.attempt("write", () -> out.write(1));
+            }
+        }
+    }
+
+    @Test
+    void anInterruptedThreadCanWriteToAStream() throws IOException {
+        assertThat(printed(run(1, Interrupted.class).until(100))).containsExactly("write works");
+    }
+
     static class Names {
         public static void main(String[] args) throws IOException {
             var file = Path.of("file");

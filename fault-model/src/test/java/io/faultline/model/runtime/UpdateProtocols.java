@@ -131,12 +131,16 @@ final class UpdateProtocols {
                 for (long at = 0; at < file.size(); at += PAGE) {
                     check(read(file, at) == read(file, at + PAGE - Long.BYTES));
                 }
-                file.truncate(2 * PAGE).force(true);
+                file.truncate(2 * PAGE);
+                if (args[0].equals("hole")) {
+                    file.write(ByteBuffer.allocate(1), 4 * PAGE - 1);
+                }
+                file.force(true);
                 long version = System.currentTimeMillis();
                 var page = ByteBuffer.allocate(PAGE).putLong(0, version);
                 file.write(
                         page.putLong(PAGE - Long.BYTES, version),
-                        args[0].equals("appended") ? 2 * PAGE : 0);
+                        List.of("appended", "hole").contains(args[0]) ? 2 * PAGE : 0);
             }
             if (args[0].equals("deleted")) {
                 Files.delete(Path.of("pages"));

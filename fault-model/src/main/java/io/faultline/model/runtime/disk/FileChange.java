@@ -2,6 +2,7 @@ package io.faultline.model.runtime.disk;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// An unsynced change to one file, with what is needed to undo it.
 ///
@@ -11,6 +12,7 @@ import java.util.List;
 /// @param size the length of the file before the change
 /// @param before the bytes that it replaced or cut off, perhaps without holes
 /// @param head the first bytes that a write wrote
+/// @param holes those that it wrote into
 record FileChange(
         Kind kind,
         long order,
@@ -19,7 +21,8 @@ record FileChange(
         long to,
         long size,
         List<Extent> before,
-        byte[] head) {
+        byte[] head,
+        Optional<Holes> holes) {
 
     enum Kind {
         WRITE,
@@ -39,6 +42,12 @@ record FileChange(
         return kind == Kind.WRITE && to > size;
     }
 
+    /// Whether a page that it wrote had no block on the disk before.
+    boolean allocates(long page) {
+        long at = page * MappedRegion.PAGE;
+        return at >= size || holes.filter(it -> it.overlap(at, at + 1)).isPresent();
+    }
+
     /// Whether it changes data in a range of bytes.
     boolean overlaps(long first, long end) {
         return !isResize() && from < end && to > first;
@@ -56,6 +65,6 @@ record FileChange(
                         head,
                         (int) Math.min(head.length, begin - from),
                         (int) Math.min(head.length, stop - from));
-        return new FileChange(kind, order, time, begin, stop, size, before, quoted);
+        return new FileChange(kind, order, time, begin, stop, size, before, quoted, holes);
     }
 }

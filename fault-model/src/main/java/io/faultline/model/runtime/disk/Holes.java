@@ -41,6 +41,19 @@ final class Holes {
         }
     }
 
+    void add(long block) {
+        remove(block, block + 1);
+        blocks.put(block, block + 1);
+    }
+
+    /// A copy of the holes that overlap a range of bytes.
+    Holes within(long from, long to) {
+        var copy = new Holes();
+        var first = blocks.floorKey(from / PAGE);
+        copy.blocks.putAll(blocks.subMap(first == null ? 0 : first, Math.ceilDiv(to, PAGE)));
+        return copy;
+    }
+
     boolean overlap(long from, long to) {
         var hole = blocks.lowerEntry(Math.ceilDiv(to, PAGE));
         return hole != null && hole.getValue() > from / PAGE;

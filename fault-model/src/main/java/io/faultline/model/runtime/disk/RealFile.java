@@ -1,19 +1,18 @@
 package io.faultline.model.runtime.disk;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 
 /// The real file behind a file of a program, open for the simulated disk to read and change.
 final class RealFile {
 
-    private final FileChannel channel;
+    /// Not a channel, which would close when a thread that was interrupted writes to a stream.
+    private final RandomAccessFile file;
 
     /// Null until [#findHoles] is called.
     private SparseFile holes;
@@ -24,14 +23,7 @@ final class RealFile {
 
     /// @param path by which it can be opened now
     RealFile(String path) {
-        channel =
-                open(
-                        Path.of(path),
-                        () ->
-                                FileChannel.open(
-                                        Path.of(path),
-                                        StandardOpenOption.READ,
-                                        StandardOpenOption.WRITE));
+        file = open(Path.of(path), () -> new RandomAccessFile(path, "rw"));
     }
 
     /// A program can write to an open file whatever its permissions are by now.
@@ -68,7 +60,7 @@ final class RealFile {
 
     long size() {
         try {
-            return channel.size();
+            return file.length();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -76,18 +68,18 @@ final class RealFile {
 
     /// @return fewer bytes at the end of the file
     byte[] read(long from, int length) {
-        var bytes = ByteBuffer.allocate(length);
+        var bytes = new byte[length];
+        int count = 0;
         try {
+            file.seek(from);
             int read;
-            do {
-                read = channel.read(bytes, from + bytes.position());
-            } while (read > 0 && bytes.hasRemaining());
+            while (count < length && (read = file.read(bytes, count, length - count)) > 0) {
+                count += read;
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.hasRemaining()
-                ? Arrays.copyOf(bytes.array(), bytes.position())
-                : bytes.array();
+        return count < length ? Arrays.copyOf(bytes, count) : bytes;
     }
 
     /// Writes all but the first `skipped` bytes, beginning at `to`.
@@ -97,11 +89,9 @@ final class RealFile {
 
     /// The same, up to an index.
     void write(byte[] bytes, int skipped, int end, long to) {
-        var rest = ByteBuffer.wrap(bytes, skipped, end - skipped);
         try {
-            while (rest.hasRemaining()) {
-                channel.write(rest, to + rest.position() - skipped);
-            }
+            file.seek(to);
+            file.write(bytes, skipped, end - skipped);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -109,12 +99,10 @@ final class RealFile {
 
     /// Cuts it off, or extends it with a hole.
     void setSize(long size) {
-        if (size > size()) {
-            write(new byte[1], 0, size - 1);
-            return;
-        }
         try {
-            channel.truncate(size);
+            if (size != size()) { // The modification time would change all the same.
+                file.setLength(size);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -125,7 +113,7 @@ final class RealFile {
             holes.close();
         }
         try {
-            channel.close();
+            file.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -31,7 +31,7 @@ sealed interface SurvivingSectors {
         Tearing tearing =
                 (change, page) ->
                         failure.model() == FileSystemModel.POSIX
-                                || !isDeleted && page * PAGE < change.size();
+                                || !isDeleted && !change.allocates(page);
         return isMapped || failure.oneIn(2)
                 ? AnyOrder.draw(changes, failure, tearing)
                 : InOrder.draw(changes, failure, tearing);

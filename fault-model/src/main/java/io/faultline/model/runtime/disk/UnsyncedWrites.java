@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The page cache's view of one file: the changes that are not on the disk yet.
 final class UnsyncedWrites {
@@ -90,8 +91,32 @@ final class UnsyncedWrites {
         }
         announced =
                 length == Disk.ALL
-                        ? new FileChange(Kind.RESIZE, 0, time, from, from, size, before, NOTHING)
-                        : new FileChange(Kind.WRITE, 0, time, from, to, size, before, NOTHING);
+                        ? new FileChange(
+                                Kind.RESIZE,
+                                0,
+                                time,
+                                from,
+                                from,
+                                size,
+                                before,
+                                NOTHING,
+                                Optional.empty())
+                        : new FileChange(
+                                Kind.WRITE,
+                                0,
+                                time,
+                                from,
+                                to,
+                                size,
+                                before,
+                                NOTHING,
+                                holesIn(from, to));
+    }
+
+    private Optional<Holes> holesIn(long from, long to) {
+        return Optional.ofNullable(holes.get(inode))
+                .filter(it -> to > from && it.overlap(from, to))
+                .map(it -> it.within(from, to));
     }
 
     private static long end(long from, long length) {
@@ -100,10 +125,8 @@ final class UnsyncedWrites {
 
     /// Whether the announced call makes the file longer by writing, or writes into a hole.
     boolean needsSpace() {
-        var sparse = holes.get(inode);
-        return announced.to() > announced.from()
-                && (announced.grows()
-                        || sparse != null && sparse.overlap(announced.from(), announced.to()));
+        return announced.to() > announced.from() && announced.grows()
+                || announced.holes().isPresent();
     }
 
     /// The announced call has succeeded.
@@ -133,7 +156,8 @@ final class UnsyncedWrites {
                         call.to(),
                         call.size(),
                         call.before(),
-                        head));
+                        head,
+                        call.holes()));
     }
 
     private void resizeHoles(long before, long after) {
@@ -193,6 +217,7 @@ final class UnsyncedWrites {
                     to,
                     (at, before) -> {
                         long end = at + before.length;
+                        var filled = holesIn(at, end);
                         dirtied(at, end);
                         var replaced = List.of(new Extent(at, before));
                         dirty.add(
@@ -204,7 +229,8 @@ final class UnsyncedWrites {
                                         end,
                                         end,
                                         replaced,
-                                        NOTHING));
+                                        NOTHING,
+                                        filled));
                     });
         }
     }
@@ -308,7 +334,30 @@ final class UnsyncedWrites {
         if (file.size() < size) {
             resizeHoles(size, file.size());
         }
+        if (losses.stream()
+                .anyMatch(
+                        it -> it.change().isResize() && it.change().from() < it.change().size())) {
+            holes.remove(inode); // Data is back where holes may have been made since.
+        } else {
+            losses.forEach(this::reopenHoles);
+        }
         return losses;
+    }
+
+    /// A new block whose first write is lost was never allocated.
+    private void reopenHoles(FileRollback.Loss loss) {
+        var change = loss.change();
+        long size = file.size();
+        for (var lost : loss.lost()) {
+            for (long page = lost.offset() / PAGE;
+                    page * PAGE < Math.min(size, lost.end());
+                    page++) {
+                if (change.allocates(page)
+                        && lost.offset() <= Math.max(page * PAGE, change.from())) {
+                    holes.computeIfAbsent(inode, _ -> new Holes()).add(page);
+                }
+            }
+        }
     }
 
     /// Flips one bit in the last change that an fsync covers.
