@@ -31,16 +31,18 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
     /// The file in the directory of a search that reproduces it.
     public static final String FILE = "without-faults.yaml";
 
+    /// Whether a scenario has programs, and faults to leave out.
+    public static boolean appliesTo(Scenario scenario) {
+        return scenario.programs().isPresent()
+                && (!scenario.faults().isEmpty() || scenario.swarm().isPresent());
+    }
+
     /// Runs a scenario without its faults.
     ///
     /// @param timeout the limit on the real time of a run
-    /// @return empty if nothing is wrong, or if the scenario has no programs or no faults
+    /// @return empty if nothing is wrong
     public static Optional<Baseline> failure(
             Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
-        if (scenario.programs().isEmpty()
-                || scenario.faults().isEmpty() && scenario.swarm().isEmpty()) {
-            return Optional.empty();
-        }
         var calm =
                 Changed.in(
                         scenario.withoutParams(),

@@ -162,18 +162,19 @@ final class SearchCommand implements Callable<Integer> {
                 var log = shards.open(campaigns, folder, plan.text(Version.text()))) {
             remarkOnOthers(plan, folder, log);
             var baseline = baseline(plan, here, folder.path());
-            if (baseline.filter(it -> !it.isViolation()).isPresent()) {
-                return stop(baseline.get(), folder.path());
-            }
             return search(new Search(plan, baseline), engine, here, folder, log);
         }
     }
 
     /// Runs programs without faults, and writes that scenario if it fails.
-    private static Optional<Baseline> baseline(Search.Plan plan, LocalEngine here, Path results)
+    private Optional<Baseline> baseline(Search.Plan plan, LocalEngine here, Path results)
             throws IOException {
         var file = results.resolve(Baseline.FILE);
-        var baseline = Baseline.failure(plan.scenario(), here, plan.timeout());
+        var baseline = Optional.<Baseline>empty();
+        if (Baseline.appliesTo(plan.scenario())) {
+            progress.hint("running once without faults");
+            baseline = Baseline.failure(plan.scenario(), here, plan.timeout());
+        }
         if (baseline.isPresent()) {
             var text = ScenarioWriter.write(baseline.get().scenario());
             WholeFile.write(file, FileText.into(results, text));
@@ -181,16 +182,6 @@ final class SearchCommand implements Callable<Integer> {
             Files.deleteIfExists(file);
         }
         return baseline;
-    }
-
-    private int stop(Baseline baseline, Path results) throws IOException {
-        var err = spec.commandLine().getErr();
-        err.println(
-                "faultline: the search stopped, because the scenario fails even without faults");
-        err.println("    " + Quantity.inMilliseconds(baseline.finding()));
-        var command = "./faultline run " + source.arguments(results.resolve(Baseline.FILE));
-        err.println("reproduce: " + Launcher.in(Path.of(""), command));
-        return Exit.NOTHING;
     }
 
     /// @param engine makes the runs
@@ -235,7 +226,9 @@ final class SearchCommand implements Callable<Integer> {
         var first = report.firstFailures().firstEntry();
         if (first == null) {
             if (report.baseline().isPresent()) {
-                progress.next("explain", source.arguments(results.resolve(Baseline.FILE)));
+                progress.next(
+                        report.hasFailures() ? "explain" : "run",
+                        source.arguments(results.resolve(Baseline.FILE)));
             }
             return;
         }

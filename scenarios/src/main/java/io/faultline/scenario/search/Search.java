@@ -95,7 +95,7 @@ public final class Search implements Planner {
         this(plan, Optional.empty());
     }
 
-    /// @param baseline the violation that a run without faults has shown, if any
+    /// @param baseline the failure of a run without faults, if any
     public Search(Plan plan, Optional<Baseline> baseline) {
         this.plan = plan;
         this.baseline = baseline;
@@ -137,6 +137,11 @@ public final class Search implements Planner {
         return all;
     }
 
+    /// Whether the programs cannot be tested even without faults, so that no seed is run.
+    boolean isPointless() {
+        return baseline.filter(it -> !it.isViolation()).isPresent();
+    }
+
     Optional<Baseline> baseline() {
         return baseline;
     }
@@ -153,7 +158,7 @@ public final class Search implements Planner {
 
     @Override
     public Iterable<Task> next() {
-        if (isPlanned) {
+        if (isPlanned || isPointless()) {
             return List.of();
         }
         isPlanned = true;

@@ -101,7 +101,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     private String meaning() {
         var summary = report.summary();
         long runs = summary.runs();
-        if (summary.failures() == 0 && report.baseline().isPresent()) {
+        if (summary.failures() == 0 && report.hasFailures()) {
             return "No seed failed, but a run without faults did.";
         }
         if (runs == 0) {
@@ -223,7 +223,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     private static void baseline(Baseline baseline, Html html) {
-        html.raw("<div class=\"card\"><h3>Violated without faults</h3>\n<p>");
+        html.raw("<div class=\"card\"><h3>Fails without faults</h3>\n<p>");
         html.text(Quantity.inMilliseconds(baseline.finding()));
         html.raw("</p>\n<p>To reproduce it, run ");
         html.element("code", Baseline.FILE);

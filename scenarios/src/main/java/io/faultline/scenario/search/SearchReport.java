@@ -42,7 +42,7 @@ import java.util.TreeSet;
 /// @param version the version of the product
 /// @param shrunk what the first run of each signature was shrunk to, if that was asked for
 /// @param failingSeeds the seeds of each signature
-/// @param baseline the violation that a run without faults has shown, if any
+/// @param baseline the failure of a run without faults, if any
 public record SearchReport(
         Search.Plan plan,
         Summary summary,
@@ -82,7 +82,7 @@ public record SearchReport(
                 search.plan(),
                 search.summary(),
                 search.news(),
-                ending,
+                search.isPointless() ? Campaign.Ending.BASELINE : ending,
                 version,
                 new TreeMap<>(),
                 search.seeds(),
@@ -100,11 +100,16 @@ public record SearchReport(
     }
 
     private int withBaseline(int code) {
-        return baseline.isPresent() ? RunRecord.worse(code, 1) : code;
+        return isViolatedWithoutFaults() ? RunRecord.worse(code, 1) : code;
     }
 
-    boolean hasFailures() {
-        return summary.failures() > 0 || baseline.isPresent();
+    private boolean isViolatedWithoutFaults() {
+        return baseline.filter(Baseline::isViolation).isPresent();
+    }
+
+    /// Whether a seed has failed, or a run without faults has violated a check.
+    public boolean hasFailures() {
+        return summary.failures() > 0 || isViolatedWithoutFaults();
     }
 
     /// The seeds of a signature, as `--seeds` takes them; only the first ones if there are many.
@@ -234,7 +239,12 @@ public record SearchReport(
                                 .with("runs", summary.coverage().runs())
                                 .with("never", neverHitTogether()))
                 .with("metrics", JsonResult.measurements(summary.measurements()))
+                .with("withoutFaults", baseline.map(SearchReport::json))
                 .text();
+    }
+
+    private static JsonObject json(Baseline baseline) {
+        return new JsonObject().with("finding", baseline.finding()).with("scenario", Baseline.FILE);
     }
 
     private JsonObject json(String signature, Summary.Group group) {
@@ -297,7 +307,10 @@ public record SearchReport(
         }
         baseline.ifPresent(it -> {
             lines.add("");
-            lines.add("violated without faults, in " + Baseline.FILE);
+            lines.add(
+                    (it.isViolation() ? "violated" : "inconclusive")
+                            + " without faults, in "
+                            + Baseline.FILE);
             lines.add(seedLine(it.scenario().seed(), brokenOff(it.finding(), true)));
         });
         for (var entry : groups()) {

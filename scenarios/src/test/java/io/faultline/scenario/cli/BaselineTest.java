@@ -2,6 +2,8 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.campaign.Fields;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,11 +60,13 @@ class BaselineTest {
         var search = search("broken", "observed: [printed: { line: recovered }]");
 
         assertThat(search.code()).isEqualTo(Exit.NOTHING);
-        assertThat(search.err())
-                .contains(
-                        "fails even without faults",
-                        "with exit code 3: no configuration",
-                        "run " + at("out/without-faults.yaml"));
+        assertThat(search.out())
+                .contains("INCONCLUSIVE", "fails even without faults", "code 3: no configuration");
+        assertThat(search.err()).contains("run " + at("out/without-faults.yaml"));
+        var summary = Fields.read(Files.readString(folder.resolve("out/summary.json")));
+        assertThat(summary.text("ended")).isEqualTo("baseline");
+        assertThat(summary.fields("withoutFaults").values())
+                .containsOnlyKeys("finding", "scenario");
         assertThat(folder.resolve("out/runs.ndjson")).isEmptyFile();
     }
 
