@@ -12,7 +12,6 @@ import java.lang.invoke.MethodType;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /// Addresses through which real native code calls the simulation. All processes share them.
 ///
@@ -80,9 +79,6 @@ final class Upcalls {
             result = function.call(process, arguments);
         } catch (Throwable e) {
             Refusal.ofNativeCall(name, e.getMessage() == null ? e.toString() : e.getMessage());
-        }
-        while (process.jvm().isOver()) { // It was killed while this call waited.
-            LockSupport.park();
         }
         return result;
     }
