@@ -6,14 +6,11 @@ import jdk.internal.loader.PrivateLibrary;
 
 import java.io.File;
 import java.io.IOException;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Loads the JNI libraries that a program may use. Each process gets a private copy, whose imports
 /// are bound to [Libc], or end the run if they would reach the real machine.
@@ -29,25 +26,6 @@ public final class JniLibraries {
                     "Java_net_jpountz_", "lz4-java",
                     "Java_org_sqlite_", "sqlite-jdbc",
                     "Java_com_sun_jna_", JNA);
-
-    /// The functions that are not simulated and must not run for real.
-    private static final Pattern REFUSED =
-            Pattern.compile(
-                    String.join(
-                            "|",
-                            "(f|fd|fre|p|shm_|sem_)open|openat2?|creat|(fd)?opendir|scandir|glob",
-                            "mk[dos]*temps?|tmpfile|memfd_create|remove|realpath|f?chdir|chroot",
-                            "(sym)?link(at)?|(rename|unlink|mkdir|readlink|faccess|fx?stat)at2?",
-                            "truncate|(posix_)?fallocate|f?statv?fs|statx|ch(mod|own)|[fl]?utime.*",
-                            "p?(read|write)v2?|sendfile|copy_file_range|m?sync(fs|_file_range)?",
-                            "flock|lockf|ioctl|dup[23]?|pipe2?|mprotect|syscall|io_.*|aio_.*",
-                            "socket(pair)?|connect|bind|listen|accept4?|(send|recv)(to|from|m?msg)?",
-                            "getaddrinfo|gethostby.*|getifaddrs|epoll_.*|p?(poll|select)|eventfd",
-                            "v?fork|clone|exec[lv].*|system|posix_spawnp?|kill|raise|_?exit|abort",
-                            "assert_fail|pthread_create|thrd_create|pthread_cond_.*wait|sem_.*wait",
-                            "timer(fd)?_create|alarm|setitimer|clock_nanosleep|times|getrusage",
-                            "s?rand(om)?|[dlm]rand48|arc4random.*|getentropy|sysinfo|uname",
-                            "(set|put|unset)env|getpw.*|v?printf|puts|putchar"));
 
     private JniLibraries() {}
 
@@ -72,12 +50,17 @@ public final class JniLibraries {
             return;
         }
         var copy = jvm.outside(() -> copy(jvm, file));
+        var process = NativeProcess.here();
+        boolean wasLoading = process.isLoading;
+        process.isLoading = true;
         try {
             PrivateLibrary.load(caller, file, copy.file.toString(), JniLibraries::replacement);
         } catch (UnsatisfiedLinkError e) {
             throw failure(file, String.valueOf(e.getMessage()).replace(copy.file + ": ", ""), null);
         } finally {
             jvm.outside(() -> copy.file.toFile().delete());
+            process.isLoading = wasLoading;
+            process.refuseIfDue();
         }
         jvm.outside(() -> {
             jvm.platform().nativeCode().loaded(copy.library);
@@ -102,10 +85,10 @@ public final class JniLibraries {
                     builtIn(object.jniFunctions())
                             .or(() -> listed(jvm, file))
                             .orElseThrow(() -> unlisted(file));
-            if (real("fcntl64") == 0 || real("gnu_get_libc_version") == 0) {
+            if (!Imports.canBeBound()) {
                 throw failure(file, "JNI in virtual time needs glibc 2.28 or later", null);
             }
-            object.bind(library.equals(JNA) ? JniLibraries::bindingOfJna : JniLibraries::binding);
+            object.bind(library.equals(JNA) ? Imports::bindingOfJna : Imports::binding);
             return new Copy(library, Files.write(Files.createTempFile("faultline", ".so"), bytes));
         } catch (IOException | IllegalArgumentException e) {
             throw failure(file, e.getMessage(), e);
@@ -139,36 +122,6 @@ public final class JniLibraries {
         var error = new UnsatisfiedLinkError("cannot load the native library " + file + ": " + why);
         error.initCause(cause);
         return error;
-    }
-
-    private static long real(String function) {
-        return Linker.nativeLinker()
-                .defaultLookup()
-                .find(function)
-                .map(MemorySegment::address)
-                .orElse(0L);
-    }
-
-    /// Returns the address to which an import is bound, or 0 for the real function.
-    private static long binding(String symbol) {
-        var name = Libc.name(symbol);
-        if (name.equals("localtime") || name.equals("localtime_r")) {
-            return real(name.replace("local", "gm")); // A host's time zone is UTC.
-        }
-        if (name.equals("stdout")) {
-            return real("stderr"); // A worker JVM sends its results through its standard output.
-        }
-        if (Libc.isSystemCall(name)) {
-            return Upcalls.function(name);
-        }
-        return REFUSED.matcher(name).matches() ? Upcalls.refusal(name) : 0;
-    }
-
-    /// JNA's own library maps executable memory for its calls. What it calls is simulated.
-    private static long bindingOfJna(String symbol) {
-        return symbol.startsWith("dl") || Libc.name(symbol).equals(Libc.ERRNO)
-                ? binding(symbol)
-                : 0;
     }
 
     /// Returns the address of the function that replaces a JNI function, or 0. Its own arguments

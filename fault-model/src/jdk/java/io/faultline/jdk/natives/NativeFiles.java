@@ -245,7 +245,7 @@ final class NativeFiles {
     long truncate(int descriptor, long size) throws IOException {
         var channel = changing(descriptor).channel;
         if (size > channel.size()) {
-            channel.write(ByteBuffer.allocate(1), size - 1);
+            channel.map(MapMode.READ_WRITE, size, 0); // Maps nothing, but calls ftruncate.
         } else {
             long position = channel.position();
             channel.truncate(size).position(position);
@@ -330,8 +330,11 @@ final class NativeFiles {
                 Files.exists(target, LinkOption.NOFOLLOW_LINKS)
                         ? attributes(target, LinkOption.NOFOLLOW_LINKS).fileKey()
                         : null;
+        var moved = attributes(path(from), LinkOption.NOFOLLOW_LINKS).fileKey();
         Files.move(path(from), target, StandardCopyOption.ATOMIC_MOVE);
-        inodes.remove(replaced);
+        if (!moved.equals(replaced)) {
+            inodes.remove(replaced);
+        }
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.jdk.natives;
 
 import io.faultline.jdk.Errno;
+import io.faultline.jdk.Refusal;
 import io.faultline.jdk.SimulatedJvm;
 
 import java.io.IOException;
@@ -31,6 +32,11 @@ public final class NativeProcess {
 
     /// The result of the next `dlerror`.
     String linkError;
+
+    /// Whether a JNI library is being loaded.
+    boolean isLoading;
+
+    private Runnable refusal;
 
     private NativeProcess(SimulatedJvm jvm) {
         this.jvm = jvm;
@@ -72,6 +78,21 @@ public final class NativeProcess {
             return Libc.function(function).call(this, arguments);
         } catch (IOException e) {
             return fail(NativeFiles.errno(e));
+        }
+    }
+
+    /// Ends the run because of a call from native code. A library's constructors hold the dynamic
+    /// linker's lock, which the JVM needs, so they are allowed to finish first.
+    void refuse(String function, String why) {
+        if (refusal == null) {
+            refusal = () -> Refusal.ofNativeCall(function, why);
+        }
+        refuseIfDue();
+    }
+
+    void refuseIfDue() {
+        if (refusal != null && !isLoading) {
+            refusal.run();
         }
     }
 

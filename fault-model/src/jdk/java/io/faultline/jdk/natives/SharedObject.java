@@ -17,11 +17,20 @@ final class SharedObject {
     private static final int SECTION_SIZE = 64;
     private static final int SYMBOL_SIZE = 24;
     private static final short SHN_ABS = (short) 0xFFF1;
+    private static final int STB_WEAK = 2;
+    private static final int STT_OBJECT = 1;
+    private static final int STT_TLS = 6;
     private static final byte LOCAL_FUNCTION = 2;
     private static final byte STV_HIDDEN = 2;
 
     /// @param offset where its `Elf64_Sym` is in the file
     private record Symbol(String name, int offset, boolean isImported) {}
+
+    /// A symbol that the library expects from another one.
+    ///
+    /// @param isData whether it is known to be a variable
+    /// @param isWeak whether the library also loads without it
+    record Import(String name, boolean isData, boolean isWeak) {}
 
     private final ByteBuffer file;
     private final List<Symbol> symbols = new ArrayList<>();
@@ -76,13 +85,20 @@ final class SharedObject {
                 .toList();
     }
 
+    private Import importOf(Symbol symbol) {
+        int info = Byte.toUnsignedInt(file.get(symbol.offset + 4));
+        int type = info & 0xF;
+        return new Import(
+                symbol.name, type == STT_OBJECT || type == STT_TLS, info >> 4 == STB_WEAK);
+    }
+
     /// Turns imports into local symbols with absolute addresses. The dynamic linker then resolves
     /// every reference to them without a lookup (glibc 2.28 and later).
     ///
-    /// @param addresses gives the address for an imported name, or 0 to leave the import
-    void bind(ToLongFunction<String> addresses) {
+    /// @param addresses gives the address for an import, or 0 to leave the import
+    void bind(ToLongFunction<Import> addresses) {
         for (var symbol : symbols) {
-            long address = symbol.isImported ? addresses.applyAsLong(symbol.name) : 0;
+            long address = symbol.isImported ? addresses.applyAsLong(importOf(symbol)) : 0;
             if (address != 0) {
                 file.put(symbol.offset + 4, LOCAL_FUNCTION)
                         .put(symbol.offset + 5, STV_HIDDEN)

@@ -1,7 +1,5 @@
 package io.faultline.jdk.natives;
 
-import io.faultline.jdk.Refusal;
-
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -71,15 +69,14 @@ final class Upcalls {
     /// An exception must not reach native code, because the JVM would exit.
     static long enter(String name, Libc.Function function, long... arguments) {
         var process = NativeProcess.here();
-        if (process == null) {
+        if (process == null) { // The library is being unloaded.
             return name.equals(Libc.ERRNO) ? SPARE_ERRNO : 0;
         }
-        long result = -1;
         try {
-            result = function.call(process, arguments);
+            return function.call(process, arguments);
         } catch (Throwable e) {
-            Refusal.ofNativeCall(name, e.getMessage() == null ? e.toString() : e.getMessage());
+            process.refuse(name, e.getMessage() == null ? e.toString() : e.getMessage());
+            return 0;
         }
-        return result;
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Crash;
+import io.faultline.model.fault.DiskFull;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.ProgramObserved.Printed;
 
@@ -186,6 +187,23 @@ class LibcTest {
                 .isEqualTo(
                         "errno 2, 0, errno 17, 5, 1, 0, 9, 0, 1, 8, ello!, 0, errno 9, 0, errno 39,"
                                 + " Jello!, 0, errno 2");
+    }
+
+    static class Grows extends C {
+        public static void main(String[] args) throws Throwable {
+            long file = call("open", "file", 0x42, 0);
+            Thread.sleep(200);
+            say(call("write", file, "a", 1));
+            say(call("ftruncate", file, 10_000));
+            say(Files.size(Path.of("file")));
+        }
+    }
+
+    @Test
+    void onAFullDiskAWriteFailsButAHoleCostsNothing() throws IOException {
+        var run = run(Grows.class, 1).at(100, new DiskFull(Selector.of(NODE))).until(500);
+        assertThat(run.trace().all(Printed.class).map(Printed::line))
+                .containsExactly("errno 28", "0", "10000");
     }
 
     static class Syncs extends C {

@@ -1,0 +1,96 @@
+package io.faultline.jdk.natives;
+
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Decides what each import of a JNI library refers to. A function is simulated, or is known only
+/// to compute and runs for real; any other ends the run when it is called.
+final class Imports {
+
+    /// Names as [Libc#name] returns them. The only streams are standard output and error.
+    private static final Pattern COMPUTING =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "(m|c|re|v|aligned_)alloc|free|(posix_)?memalign|malloc_usable_size",
+                            "w?mem([cp]?cpy|move|set|cmp|r?chr|mem)|bcmp|bcopy|(explicit_)?bzero",
+                            "(xpg_|isoc23_)?str.*|stpn?cpy|wcs.*|mb(r|s|len|towc).*|wc(to|rto|type).*|btowc",
+                            "ctype_.*|tow?(upper|lower)(_l)?|(new|use|free|dup)locale|nl_langinfo.*",
+                            "isw?(al(num|pha)|blank|cntrl|x?digit|graph|lower|print|punct)(_l)?",
+                            "isw?(space|upper|ctype)(_l)?|ato(f|i|ll?)|l{0,2}(abs|div)|(hton|ntoh)[ls]",
+                            "v?(s|sn|as|sw|f)printf|(isoc\\d\\d_)?v?sscanf|fput[cs]|putc|fwrite|fflush",
+                            "(a?(sin|cos|tan)h?|atan2|sincos|exp(2|10|m1)?|log(2|10|1p|b)?)[fl]?(_finite)?",
+                            "(pow|sqrt|cbrt|hypot|erfc?|[lt]gamma|fmod|remainder)[fl]?(_finite)?",
+                            "(ceil|floor|trunc|l{0,2}(round|rint)|nearbyint|fabs|fma[x]?|fmin)[fl]?",
+                            "(frexp|ldexp|modf|scalbn|copysign|nextafter|isnan|isinf|finite)[fl]?",
+                            "qsort(_r)?|bsearch|gmtime(_r)?|timegm|difftime|getauxval",
+                            "pthread_(mutex|rwlock|spin|key|attr|condattr).*|register_atfork",
+                            "pthread_(once|self|equal|[gs]etspecific)",
+                            "pthread_cond_(init|destroy|signal|broadcast)|_?(sig)?(set|long)jmp",
+                            "cxa_.*|g(xx|cc)_personality_v0|_Unwind_.*|dynamic_cast|once_proxy",
+                            "tls_get_addr|stack_chk_fail|dl_iterate_phdr|[a-z]+[dt]i[23]"));
+
+    /// The parts of the C++ standard library that use threads, files, clocks or real randomness.
+    private static final Pattern CPP_SYSTEM =
+            Pattern.compile(
+                    "thread|filebuf|basic_file|fstream|filesystem|chrono|random_device|futex"
+                            + "|condition_variable.*wait");
+
+    /// The mangled names of `new`, `delete` and the members of the C++ standard library.
+    private static final Pattern CPP =
+            Pattern.compile(
+                    "_Z(n[wa]|d[la]|(T[A-Z]|Thn?\\d+_|Tv\\w+?_)?N?K?(S[abdiost]|9__gnu_cxx)).*");
+
+    /// A host's time zone is UTC, and a worker JVM sends its results through standard output.
+    private static final Map<String, String> ALIASES =
+            Map.of(
+                    "localtime", "gmtime",
+                    "localtime_r", "gmtime_r",
+                    "mktime", "timegm",
+                    "stdout", "stderr");
+
+    private Imports() {}
+
+    /// Whether the dynamic linker supports [SharedObject#bind]: `fcntl64` came with glibc 2.28.
+    static boolean canBeBound() {
+        return real("fcntl64") != 0 && real("gnu_get_libc_version") != 0;
+    }
+
+    private static long real(String symbol) {
+        return Linker.nativeLinker()
+                .defaultLookup()
+                .find(symbol)
+                .map(MemorySegment::address)
+                .orElse(0L);
+    }
+
+    /// Returns the address to which an import is bound, or 0 to leave it to the dynamic linker.
+    static long binding(SharedObject.Import symbol) {
+        var name = Libc.name(symbol.name());
+        if (ALIASES.containsKey(name)) {
+            return real(ALIASES.get(name));
+        }
+        // A library tests whether an optional function exists by comparing it with NULL.
+        if (symbol.isData() || symbol.isWeak() && real(symbol.name()) == 0) {
+            return 0;
+        }
+        if (Libc.isSystemCall(name)) {
+            return Upcalls.function(name);
+        }
+        boolean computes =
+                isCpp(name) ? !CPP_SYSTEM.matcher(name).find() : COMPUTING.matcher(name).matches();
+        return computes ? 0 : Upcalls.refusal(name);
+    }
+
+    private static boolean isCpp(String name) {
+        return CPP.matcher(name).matches();
+    }
+
+    /// JNA's own library maps executable memory for its calls. What it calls is simulated.
+    static long bindingOfJna(SharedObject.Import symbol) {
+        var name = Libc.name(symbol.name());
+        return name.startsWith("dl") || name.equals(Libc.ERRNO) ? binding(symbol) : 0;
+    }
+}
