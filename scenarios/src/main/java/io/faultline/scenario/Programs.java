@@ -26,7 +26,7 @@ import io.faultline.scenario.program.Project;
 import io.faultline.scenario.program.ServiceClassPath;
 import io.faultline.scenario.program.SourceFile;
 import io.faultline.scenario.program.StartDateSetting;
-import io.faultline.scenario.service.Service;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.io.File;
 import java.io.IOException;
@@ -264,7 +264,7 @@ public record Programs(
     }
 
     /// The backing service that a program or host runs, if it runs one.
-    public Optional<Service> service(String name) {
+    public Optional<ServiceKind> service(String name) {
         return whole(name).service();
     }
 

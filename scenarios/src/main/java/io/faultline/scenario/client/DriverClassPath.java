@@ -6,7 +6,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.faultline.driver.ClientDriver;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.Libraries;
-import io.faultline.scenario.service.Service;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class DriverClassPath {
     public static List<Path> of(DeclaredClient client) {
         var kafka =
                 client.kafka().stream()
-                        .map(_ -> new Libraries(List.of(Service.kafkaClients())).classPath())
+                        .map(_ -> new Libraries(List.of(ServiceKind.kafkaClients())).classPath())
                         .flatMap(text -> ClassPath.of(text, "kafka").places().stream());
         return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), kafka)
                 .distinct()

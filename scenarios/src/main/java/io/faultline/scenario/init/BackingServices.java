@@ -1,6 +1,6 @@
 package io.faultline.scenario.init;
 
-import io.faultline.scenario.service.Service;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -35,7 +35,7 @@ final class BackingServices {
                             "elasticsearch-java", "Elasticsearch"));
 
     /// The name of each service's host.
-    final Map<Service, String> hosts = new EnumMap<>(Service.class);
+    final Map<ServiceKind, String> hosts = new EnumMap<>(ServiceKind.class);
 
     final Map<String, String> environment = new LinkedHashMap<>();
 
@@ -112,13 +112,13 @@ final class BackingServices {
                     .filter(key -> config.get(key).isEmpty())
                     .forEach(key -> set(key, "postgres"));
         }
-        add(Service.POSTGRES, "db", before);
+        add(ServiceKind.POSTGRES, "db", before);
     }
 
     /// A URL with the simulated host. It keeps the database and all parameters but those of TLS.
     private static String databaseUrl(String url) {
         var api = url.substring(0, url.indexOf(':') + 1);
-        var base = api + "postgresql://db:" + Service.POSTGRES.port();
+        var base = api + "postgresql://db:" + ServiceKind.POSTGRES.port();
         try {
             var uri = new URI(url.substring(api.length()));
             if (uri.isOpaque()) {
@@ -137,7 +137,7 @@ final class BackingServices {
 
     private void redis() {
         int before = environment.size();
-        var port = Integer.toString(Service.REDIS.port());
+        var port = Integer.toString(ServiceKind.REDIS.port());
         for (var key : keys(it -> it.contains("redis"))) {
             var value = config.get(key);
             if (key.endsWith("host")) {
@@ -154,12 +154,12 @@ final class BackingServices {
             boolean isBoot2 = version("spring-boot").orElseThrow().startsWith("2.");
             set(isBoot2 ? "spring.redis.host" : "spring.data.redis.host", "cache");
         }
-        add(Service.REDIS, "cache", before);
+        add(ServiceKind.REDIS, "cache", before);
     }
 
     private void kafka() {
         int before = environment.size();
-        var address = "events:" + Service.KAFKA.port();
+        var address = "events:" + ServiceKind.KAFKA.port();
         keys(it ->
                         it.replace(".", "").endsWith("bootstrapservers")
                                 || it.endsWith("kafka.binder.brokers"))
@@ -167,12 +167,12 @@ final class BackingServices {
         if (isSpringBoot() && has("spring-kafka")) {
             set("spring.kafka.bootstrap-servers", address);
         }
-        add(Service.KAFKA, "events", before);
+        add(ServiceKind.KAFKA, "events", before);
     }
 
     private void zooKeeper() {
         int before = environment.size();
-        var address = "zk:" + Service.ZOOKEEPER.port();
+        var address = "zk:" + ServiceKind.ZOOKEEPER.port();
         keys(it ->
                         it.contains("zookeeper")
                                 && (it.endsWith("connectstring") || it.endsWith("connect")))
@@ -180,7 +180,7 @@ final class BackingServices {
         if (has("spring-cloud-zookeeper-core")) {
             set("spring.cloud.zookeeper.connect-string", address);
         }
-        add(Service.ZOOKEEPER, "zk", before);
+        add(ServiceKind.ZOOKEEPER, "zk", before);
     }
 
     private List<String> keys(Predicate<String> wanted) {
@@ -192,7 +192,7 @@ final class BackingServices {
     }
 
     /// Only a framework is known to read the environment instead of the configuration file.
-    private void add(Service service, String host, int variablesBefore) {
+    private void add(ServiceKind service, String host, int variablesBefore) {
         hosts.put(service, host);
         if (environment.size() == variablesBefore
                 || !has("spring-boot", "micronaut-core", "smallrye-config")) {

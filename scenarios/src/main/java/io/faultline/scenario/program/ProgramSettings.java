@@ -3,7 +3,7 @@ package io.faultline.scenario.program;
 import io.faultline.model.Changed;
 import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
-import io.faultline.scenario.service.Service;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -30,7 +30,7 @@ public record ProgramSettings(
                                 + " sources change and provides the class path; default: none")
                 Optional<String> project,
         @Setting("a backing service to run instead of your own code; default: none")
-                Optional<Service> service,
+                Optional<ServiceKind> service,
         @Setting(
                         "the number of hosts that run the program, named NAME1, NAME2 and so on;"
                                 + " NAME stands for all of them in a list of nodes; not inherited"
@@ -39,7 +39,9 @@ public record ProgramSettings(
         @Setting("the arguments of main") List<Literal> arguments,
         @Setting("the initial contents of the program's private working directory; default: empty")
                 Optional<ProgramFiles> files,
-        @Setting("system properties, in addition to the JVM's standard ones")
+        @Setting(
+                        "system properties, in addition to the JVM's standard ones; for the"
+                                + " services kafka and zookeeper, also server settings")
                 Map<String, Literal> properties,
         @Setting("environment variables; the program sees no others")
                 Map<String, Literal> environment,
@@ -189,7 +191,9 @@ public record ProgramSettings(
         if (service.isEmpty()) {
             return this;
         }
-        var launch = service.get().launch(host, hosts);
+        var overrides = new LinkedHashMap<String, String>();
+        properties.forEach((key, value) -> overrides.put(key, value.text()));
+        var launch = service.get().launch(host, hosts, overrides);
         var own =
                 Changed.in(
                         of(launch.main()),

@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.scenario.service.Service;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.io.File;
 import java.io.IOException;
@@ -26,7 +26,7 @@ public final class ServiceClassPath {
     /// Maven fetches the libraries on first use.
     ///
     /// @throws IllegalArgumentException if it cannot
-    public static String of(Service service) {
+    public static String of(ServiceKind service) {
         var libraries = new Libraries(service.libraries()).classPath();
         try {
             return service.isSubstitute()
@@ -58,7 +58,7 @@ public final class ServiceClassPath {
         try {
             var own =
                     Path.of(
-                            Service.class
+                            ServiceKind.class
                                     .getProtectionDomain()
                                     .getCodeSource()
                                     .getLocation()

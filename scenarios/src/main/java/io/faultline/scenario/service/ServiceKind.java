@@ -1,7 +1,9 @@
 package io.faultline.scenario.service;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// A backing service that runs on simulated hosts.
-public enum Service {
+public enum ServiceKind {
     /// A substitute for PostgreSQL, built on H2.
     POSTGRES(5432),
     /// A substitute for Redis, built on jedis-mock.
@@ -25,7 +27,7 @@ public enum Service {
 
     private final int port;
 
-    Service(int port) {
+    ServiceKind(int port) {
         this.port = port;
     }
 
@@ -71,14 +73,32 @@ public enum Service {
 
     /// @param host the name of the host to start
     /// @param hosts all hosts of the service, in the order of their replica numbers
-    public ServiceLaunch launch(String host, List<String> hosts) {
+    /// @param overrides settings for the configuration file of Kafka or ZooKeeper
+    public ServiceLaunch launch(String host, List<String> hosts, Map<String, String> overrides) {
         checkReplicas(hosts.size());
         return switch (this) {
             case POSTGRES -> substitute("postgres.PostgresServer", Map.of());
             case REDIS -> substitute("redis.RedisSubstitute", Map.of(LOG_LEVEL, "off"));
-            case KAFKA -> kafka(host, hosts);
-            case ZOOKEEPER -> zooKeeper(host, hosts);
+            case KAFKA -> kafka(host, hosts, lines(overrides));
+            case ZOOKEEPER -> zooKeeper(host, hosts, lines(overrides));
         };
+    }
+
+    /// The settings as lines of a properties file, in which the last value of a key wins.
+    private static String lines(Map<String, String> settings) {
+        var properties = new Properties();
+        properties.putAll(settings);
+        var text = new ByteArrayOutputStream();
+        try {
+            properties.store(text, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString(StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> !line.startsWith("#")) // The current date.
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     private ServiceLaunch substitute(String main, Map<String, String> properties) {
@@ -90,7 +110,7 @@ public enum Service {
     }
 
     /// The internal topics have 3 partitions instead of 50, because every seed creates them.
-    private ServiceLaunch kafka(String host, List<String> hosts) {
+    private ServiceLaunch kafka(String host, List<String> hosts, String overrides) {
         int id = hosts.indexOf(host) + 1;
         int copies = Math.min(3, hosts.size());
         var voters =
@@ -121,14 +141,14 @@ public enum Service {
                 Map.of(LOG_LEVEL, "error"),
                 Map.of(
                         "server.properties",
-                        settings,
+                        settings + overrides,
                         "data/meta.properties",
                         "version=1\ncluster.id=4L6g3nShT-eMCtK--X86sw\nnode.id=" + id + "\n"));
     }
 
     /// ZooKeeper does not fsync its first, empty snapshot. Without `snapshot.trust.empty` it cannot
     /// restart after an early power failure, and every search would report that.
-    private ServiceLaunch zooKeeper(String host, List<String> hosts) {
+    private ServiceLaunch zooKeeper(String host, List<String> hosts, String overrides) {
         var settings =
                 new StringBuilder(
                         """
@@ -155,7 +175,7 @@ public enum Service {
                         "true"),
                 Map.of(
                         "zoo.cfg",
-                        settings.toString(),
+                        settings + overrides,
                         "data/myid",
                         Integer.toString(hosts.indexOf(host) + 1)));
     }
@@ -165,7 +185,7 @@ public enum Service {
     }
 
     private static String version(String name) {
-        try (var in = Service.class.getResourceAsStream("versions.properties")) {
+        try (var in = ServiceKind.class.getResourceAsStream("versions.properties")) {
             var versions = new Properties();
             versions.load(
                     Objects.requireNonNull(in, "the build did not write versions.properties"));
