@@ -1,5 +1,7 @@
 package io.faultline.substitute.postgres;
 
+import io.faultline.substitute.DataDirectory;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -27,7 +29,8 @@ final class RedoLog {
     }
 
     /// Reads the intact records, and discards a torn one at the end. After a `kill` the last record
-    /// may be only in the page cache, so it is synced before anyone can see it.
+    /// may be only in the page cache, so it is synced before anyone can see it. It is written again
+    /// first, because a failed `fsync` may have marked its pages clean.
     List<ByteBuffer> recover() throws IOException {
         if (file == null) {
             Files.createDirectories(path.getParent());
@@ -36,6 +39,7 @@ final class RedoLog {
         var content = ByteBuffer.wrap(Files.readAllBytes(path));
         content.limit((int) Math.min(length, content.limit()));
         var records = new ArrayList<ByteBuffer>();
+        int start = 0;
         int end = 0;
         while (content.limit() - end > HEADER) {
             int size = content.getInt(end);
@@ -45,13 +49,15 @@ final class RedoLog {
                 break;
             }
             records.add(content.slice(end + HEADER, size));
+            start = end;
             end += HEADER + size;
+        }
+        if (end < length) {
+            write(content.slice(start, end - start), start);
         }
         file.truncate(end);
         file.force(true);
-        try (var directory = FileChannel.open(path.getParent())) {
-            directory.force(true);
-        }
+        DataDirectory.sync(path.getParent());
         length = end;
         return records;
     }
@@ -60,11 +66,15 @@ final class RedoLog {
     void append(byte[] record) throws IOException {
         var frame = ByteBuffer.allocate(HEADER + record.length);
         frame.putInt(record.length).putInt(checksum(ByteBuffer.wrap(record))).put(record).flip();
-        while (frame.hasRemaining()) {
-            file.write(frame, length + frame.position());
-        }
+        write(frame, length);
         file.force(false);
         length += frame.limit();
+    }
+
+    private void write(ByteBuffer bytes, long position) throws IOException {
+        while (bytes.hasRemaining()) {
+            file.write(bytes, position + bytes.position());
+        }
     }
 
     private static int checksum(ByteBuffer bytes) {

@@ -70,8 +70,17 @@ final class CommandFilter implements RedisCommandInterceptor {
         isLoaded = true;
     }
 
-    void save() {
+    private void save() {
         policy.save(keys);
+    }
+
+    /// Saves and exits. Like Redis, it acknowledges no write that the last snapshot lacks.
+    void shutDown() {
+        synchronized (policy) {
+            synchronized (keys.lock()) {
+                Runtime.getRuntime().halt(policy.save(keys) ? 0 : 1);
+            }
+        }
     }
 
     /// The work of one second. Keys expire when they are read, so they are swept only if a client

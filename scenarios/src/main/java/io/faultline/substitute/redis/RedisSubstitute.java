@@ -32,7 +32,7 @@ public final class RedisSubstitute {
         var server = new RedisServer().setOptions(ServiceOptions.withInterceptor(filter));
         connect(server, replaying(file.read())).run();
         filter.loaded();
-        Runtime.getRuntime().addShutdownHook(new Thread(filter::save, "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(filter::shutDown, "shutdown"));
         var address = arguments.length > 2 ? InetAddress.getByName(arguments[2]) : null;
         try (var listener = new Listener(Integer.parseInt(arguments[0]), address)) {
             Executors.newSingleThreadScheduledExecutor()

@@ -11,8 +11,11 @@ import com.github.fppt.jedismock.datastructures.streams.RMStream;
 import com.github.fppt.jedismock.server.Response;
 import com.github.fppt.jedismock.storage.OperationExecutorState;
 
+import io.faultline.substitute.DataDirectory;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,18 +23,26 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 
-/// The counterpart of `dump.rdb`: the commands that recreate all keys.
+/// The counterpart of `dump.rdb`: the commands that recreate all keys, and their checksum.
 record SnapshotFile(Path path) {
 
     static final int DATABASES = 16;
 
     /// The commands of the last snapshot. There is at least one.
+    ///
+    /// @throws IOException if the file is corrupt, with which Redis does not start either
     byte[] read() throws IOException {
         var commands = new ByteArrayOutputStream();
         command(commands, "ping");
         if (Files.exists(path)) {
-            commands.writeBytes(Files.readAllBytes(path));
+            var bytes = Files.readAllBytes(path);
+            int end = bytes.length - Integer.BYTES;
+            if (end < 0 || ByteBuffer.wrap(bytes).getInt(end) != checksum(bytes, end)) {
+                throw new IOException("Wrong RDB checksum in " + path);
+            }
+            commands.write(bytes, 0, end);
         }
         return commands.toByteArray();
     }
@@ -39,14 +50,23 @@ record SnapshotFile(Path path) {
     /// Replaces the file atomically, as Redis does.
     void write(byte[] snapshot) throws IOException {
         var temporary = Files.createDirectories(path.getParent()).resolve("temp.resp");
-        Files.write(temporary, snapshot);
+        Files.write(
+                temporary,
+                ByteBuffer.allocate(snapshot.length + Integer.BYTES)
+                        .put(snapshot)
+                        .putInt(checksum(snapshot, snapshot.length))
+                        .array());
         try (var file = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             file.force(true);
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        try (var directory = FileChannel.open(path.getParent())) {
-            directory.force(true);
-        }
+        DataDirectory.sync(path.getParent());
+    }
+
+    private static int checksum(byte[] bytes, int length) {
+        var crc = new CRC32C();
+        crc.update(bytes, 0, length);
+        return (int) crc.getValue();
     }
 
     static byte[] take(OperationExecutorState state) {

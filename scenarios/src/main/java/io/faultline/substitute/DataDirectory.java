@@ -1,0 +1,21 @@
+package io.faultline.substitute;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+
+/// The directory in which a server keeps its files.
+public final class DataDirectory {
+
+    private DataDirectory() {}
+
+    /// Persists its entries, and its own entry in the parent. A real installation has persisted the
+    /// latter long before the server starts.
+    public static void sync(Path directory) throws IOException {
+        try (var own = FileChannel.open(directory);
+                var parent = FileChannel.open(directory.getParent())) {
+            own.force(true);
+            parent.force(true);
+        }
+    }
+}
