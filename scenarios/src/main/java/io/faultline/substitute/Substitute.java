@@ -1,9 +1,16 @@
 package io.faultline.substitute;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
 /// The lines by which a substitute tells the checks of a run what it is, and what it cannot do.
 public enum Substitute {
     POSTGRES("PostgreSQL", "H2"),
-    REDIS("Redis", "jedis-mock");
+    REDIS("Redis", "jedis-mock"),
+    /// Runs inside a program instead of on a host of its own.
+    ROCKSDB("RocksDB", "the simulated disk");
 
     private final String original;
     private final String library;
@@ -18,6 +25,20 @@ public enum Substitute {
         return "Faultline's substitute for " + original + ", built on " + library;
     }
 
+    /// The name of the check that the substitute on a host refused nothing.
+    public String check(String host) {
+        return this == ROCKSDB
+                ? "RocksDB on " + host + " supports all calls"
+                : host + " supports all requests";
+    }
+
+    /// Tells the reader of a summary or report what was substituted on a host.
+    public String notice(String host) {
+        return this == ROCKSDB
+                ? host + " uses Faultline's substitute for RocksDB, not the native library"
+                : host + " is " + banner() + ", not the real server";
+    }
+
     /// The beginning of every line about an unsupported request.
     public String refusal() {
         return "Faultline's substitute for " + original + " does not support ";
@@ -30,7 +51,18 @@ public enum Substitute {
     /// @return the message for the client
     public String refuse(String what, String request) {
         var line = String.join(" ", (refusal() + what + ": " + request).strip().split("\\s+"));
-        System.err.println(line);
+        print(line);
         return line;
+    }
+
+    /// Prints the banner.
+    public void announce() {
+        print(banner());
+    }
+
+    /// Bypasses `System.err`, which an application may have redirected to its log.
+    private static void print(String line) {
+        new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                .println(line);
     }
 }

@@ -1,3 +1,3 @@
-/// Servers that stand in for PostgreSQL and Redis. They run as programs on simulated hosts, with a
-/// class path of their own, so they must not use any other package of Faultline.
+/// Substitutes for PostgreSQL, Redis and RocksDB. They run on simulated hosts, in the class loaders
+/// of programs, so they must not use any other package of Faultline.
 package io.faultline.substitute;

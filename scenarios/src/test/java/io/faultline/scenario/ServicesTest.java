@@ -25,6 +25,9 @@ class ServicesTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/services");
     private static final Path PAGE = Path.of("../docs/reference/substitutes.md");
 
+    /// The beginning of the part of the page that is written by hand.
+    private static final String NOT_GENERATED = "\n## Disk faults\n";
+
     private static Sketch scenario(String file) {
         return Sketch.of(Source.of(DIRECTORY.resolve(file)));
     }
@@ -54,7 +57,10 @@ class ServicesTest {
                                 .mapToObj(own::get))
                 .as("answers that differ without a mark, or agree despite one")
                 .isEmpty();
-        var page = page(recorded.getFirst().substring(2), real, own);
+        var before = Golden.read(PAGE);
+        var page =
+                page(recorded.getFirst().substring(2), real, own)
+                        + before.substring(before.indexOf(NOT_GENERATED));
         if (Golden.isWriting()) {
             Golden.write(PAGE, page);
         }
@@ -89,7 +95,8 @@ class ServicesTest {
 
         %s answered these %s requests; the [substitutes](../guide/services.md) gave the same answer to %s.
         A and B are pgjdbc sessions; R, S and T are Redis connections. Errors are compared by their code.
-        `scenarios/src/test/resources/services/record.sh` records the real answers, and `ServicesTest` generates this page.
+        `scenarios/src/test/resources/services/record.sh` records the real answers, and `ServicesTest` generates this table.
+        [Disk faults](#disk-faults) and [RocksDB](#rocksdb) follow below it.
 
         | Session | Request | Real server | Substitute |
         |---|---|---|---|
@@ -190,6 +197,46 @@ class ServicesTest {
                         .fault("{ at: " + crash + "s, for: 1s, crash: { nodes: [cache] } }")
                         .run();
         assertThat(printed(run)).endsWith("EXISTS a -> " + kept);
+    }
+
+    @Test
+    void redisAcknowledgesNoWriteWhileItSavesItsLastSnapshot() {
+        var run =
+                keys("SET a 1", "4", "SET b 1", "12", "EXISTS a")
+                        .fault("{ at: 4s, for: 6s, slow-disk: { nodes: [cache], factor: 1000 } }")
+                        .fault("{ at: 4500ms, for: 8s, graceful-stop: { nodes: [cache] } }")
+                        .run();
+        assertThat(printed(run))
+                .containsExactly("SET a 1 -> +OK", "SET b 1 -> null", "EXISTS a -> :1");
+    }
+
+    @Test
+    void redisDoesNotStartFromACorruptSnapshot() {
+        keys("SET a 1", "SAVE")
+                .fault("{ at: 0s, for: 3s, disk-corruption: { nodes: [cache] } }")
+                .fault("{ at: 5s, for: 1s, kill: { nodes: [cache] } }")
+                .observed("{ by: cache, printed: { line: /Wrong RDB checksum/ } }")
+                .run()
+                .mustHold();
+    }
+
+    /// A failed `fsync` leaves a record in the page cache that no later `fsync` would persist.
+    @Test
+    void aCommitSurvivesAPowerFailureAfterAFailedSyncAndAKill() {
+        var scenario = scenario("ledger.yaml");
+        for (int second = 4; second < 50; second += 5) {
+            scenario =
+                    scenario.fault(
+                                    "{ at: %ss, for: 500ms, disk-error: { nodes: [db] } }"
+                                            .formatted(second))
+                            .fault(
+                                    "{ at: %sms, for: 200ms, kill: { nodes: [db] } }"
+                                            .formatted(1000 * second + 400))
+                            .fault(
+                                    "{ at: %ss, for: 200ms, crash: { nodes: [db] } }"
+                                            .formatted(second + 3));
+        }
+        scenario.run().mustHold();
     }
 
     @Test

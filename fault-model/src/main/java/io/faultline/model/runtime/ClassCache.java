@@ -143,7 +143,11 @@ final class ClassCache {
     private Changed read(String file) {
         var place = files.findResource(file);
         if (place == null) {
-            return null;
+            var nowhere = new CodeSource(null, (Certificate[]) null);
+            return RocksDbNatives.substitute(file)
+                    .map(bytes -> keepsOriginals ? bytes : change(bytes))
+                    .map(bytes -> new Changed(bytes, nowhere, Optional.empty(), Optional.empty()))
+                    .orElse(null);
         }
         var edition = edition(place);
         try (var in = place.openStream()) {
@@ -177,10 +181,8 @@ final class ClassCache {
     }
 
     private byte[] change(byte[] original) {
-        var type =
-                assertions.enablesAny()
-                        ? AssertStatements.enabledIn(original, assertions)
-                        : original;
+        var bound = RocksDbNatives.replacedIn(original);
+        var type = assertions.enablesAny() ? AssertStatements.enabledIn(bound, assertions) : bound;
         return redirect.apply(withJumpTargets(ClassFile.of().parse(type)), Replacements.PROGRAMS)
                 .orElse(type);
     }

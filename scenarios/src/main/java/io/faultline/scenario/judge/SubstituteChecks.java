@@ -28,7 +28,7 @@ public final class SubstituteChecks {
             for (int i = 0; line.startsWith("Faultline") && i < substitutes.length; i++) {
                 var known = checks.get(entry.actor());
                 if (known == null && line.equals(substitutes[i].banner())) {
-                    checks.put(entry.actor(), supported(entry.actor(), line));
+                    checks.put(entry.actor(), supported(entry.actor(), substitutes[i]));
                 } else if (known != null
                         && known.answer() == Answer.HELD
                         && line.startsWith(substitutes[i].refusal())) {
@@ -44,12 +44,9 @@ public final class SubstituteChecks {
         judgements.addAll(checks.values());
     }
 
-    private static Judgement supported(String host, String banner) {
+    private static Judgement supported(String host, Substitute substitute) {
         return new Judgement(
-                host + " supports all requests",
-                Concern.COVERAGE,
-                Answer.HELD,
-                host + " is " + banner + ", not the real server");
+                substitute.check(host), Concern.COVERAGE, Answer.HELD, substitute.notice(host));
     }
 
     /// Not a matter of coverage, so that allowing vacuous runs does not turn it green.

@@ -1,0 +1,134 @@
+package io.faultline.substitute.rocksdb;
+
+import io.faultline.substitute.rocksdb.KeyChange.Kind;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/// A `WriteBatch` or `WriteBatchWithIndex`, with its native methods.
+final class BatchCalls {
+
+    private final List<KeyChange> changes = new ArrayList<>();
+    private final Deque<Integer> savePoints = new ArrayDeque<>();
+    private long sequence;
+
+    /// The program's `WriteBatch.Handler`.
+    private record Visitor(Class<?> type, Object target) {
+
+        Object call(String method, Object... values) {
+            return NativeCall.invoke(NativeCall.find(type, method, values.length), target, values);
+        }
+    }
+
+    private BatchCalls() {}
+
+    static Object execute(NativeCall call) {
+        return switch (call.method()) {
+            case "newWriteBatch", "newWriteBatchWithIndex" -> NativeHandles.add(create(call));
+            case "createNewHandler0" ->
+                    NativeHandles.add(new Visitor(call.owner(), call.receiver()));
+            default -> call.self(BatchCalls.class).run(call);
+        };
+    }
+
+    private static BatchCalls create(NativeCall call) {
+        var batch = new BatchCalls();
+        if (!call.buffers().isEmpty()) {
+            var contents = BatchContents.decode(call.bytes(0));
+            batch.sequence = contents.sequence();
+            batch.changes.addAll(contents.changes());
+        }
+        return batch;
+    }
+
+    void writeTo(RocksDatabase database, OptionSet options) {
+        sequence = database.write(options, List.copyOf(changes));
+    }
+
+    private Object run(NativeCall call) {
+        var kind = Kind.of(call);
+        if (kind == Kind.DELETE_RANGE && call.owner().getSimpleName().endsWith("Index")) {
+            throw new StatusException(
+                    StatusException.Code.NotSupported,
+                    "DeleteRange unsupported in WriteBatchWithIndex");
+        }
+        if (kind != null) {
+            return changes.add(KeyChange.of(kind, call));
+        }
+        var contents = new BatchContents(sequence, changes);
+        return switch (call.method()) {
+            case "count0" -> contents.count();
+            case "data" -> contents.encode();
+            case "getDataSize" -> contents.encode().length;
+            case "hasPut" -> has(Kind.PUT);
+            case "hasMerge" -> has(Kind.MERGE);
+            case "hasDelete" -> has(Kind.DELETE);
+            case "hasSingleDelete" -> has(Kind.SINGLE_DELETE);
+            case "hasDeleteRange" -> has(Kind.DELETE_RANGE);
+            case "hasBeginPrepare", "hasEndPrepare", "hasCommit", "hasRollback" -> false;
+            case "getFromBatchAndDB" -> readThrough(call);
+            default -> {
+                change(call);
+                yield null;
+            }
+        };
+    }
+
+    private void change(NativeCall call) {
+        switch (call.method()) {
+            case "clear0" -> {
+                changes.clear();
+                savePoints.clear();
+                sequence = 0;
+            }
+            case "setSavePoint0" -> savePoints.push(changes.size());
+            case "popSavePoint" -> popSavePoint();
+            case "rollbackToSavePoint0" -> changes.subList(popSavePoint(), changes.size()).clear();
+            case "iterate" -> iterate(call.handle(1, Visitor.class));
+            default -> throw call.unsupported();
+        }
+    }
+
+    private boolean has(Kind kind) {
+        return changes.stream().anyMatch(change -> change.kind() == kind);
+    }
+
+    private int popSavePoint() {
+        if (savePoints.isEmpty()) {
+            throw new StatusException(StatusException.Code.NotFound, "NotFound");
+        }
+        return savePoints.pop();
+    }
+
+    private void iterate(Visitor visitor) {
+        for (var change : changes) {
+            if (!(Boolean) visitor.call("shouldContinue")) {
+                return;
+            }
+            var key = change.key().clone();
+            if (change.kind() == Kind.LOG_DATA) {
+                visitor.call("logData", (Object) key);
+            } else if (change.kind().hasValue) {
+                visitor.call(change.kind().method, change.family(), key, change.value().clone());
+            } else {
+                visitor.call(change.kind().method, change.family(), key);
+            }
+        }
+    }
+
+    /// The value that a key would have if the batch were written.
+    private byte[] readThrough(NativeCall call) {
+        var database = call.handle(1, RocksDatabase.class);
+        var family = database.family(call);
+        var tree = database.view(call.options()).tree(family);
+        var key = call.bytes(0);
+        for (var change : changes) {
+            if (change.family() == family.id() && tree.order().compare(change.key(), key) == 0) {
+                tree = change.applyTo(tree, family.options().merge());
+            }
+        }
+        return NativeCall.copy(tree.get(key));
+    }
+}

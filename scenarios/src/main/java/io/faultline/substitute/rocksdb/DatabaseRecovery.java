@@ -1,0 +1,172 @@
+package io.faultline.substitute.rocksdb;
+
+import io.faultline.substitute.rocksdb.ManifestState.Stored;
+import io.faultline.substitute.rocksdb.RecordFile.Ending;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Reads a database from its manifest, tables and logs.
+final class DatabaseRecovery {
+
+    /// The values of `WALRecoveryMode`.
+    private static final long TOLERATE_CORRUPTED_TAIL = 0;
+
+    private static final long POINT_IN_TIME = 2;
+    private static final long SKIP_CORRUPTED = 3;
+
+    private final DatabaseStorage storage;
+    private final OptionSet options;
+    private final Map<Integer, SortedTree> trees = new HashMap<>();
+    private long sequence;
+
+    private DatabaseRecovery(DatabaseStorage storage, OptionSet options) {
+        this.storage = storage;
+        this.options = options;
+    }
+
+    /// Adds the existing column families to the storage, and returns their contents.
+    ///
+    /// @param wanted the options of the column families to open, by name
+    static ReadView recover(
+            DatabaseStorage storage,
+            OptionSet options,
+            Map<String, OptionSet> wanted,
+            boolean isReadOnly) {
+        var recovery = new DatabaseRecovery(storage, options);
+        recovery.load(recovery.manifest(wanted, isReadOnly), wanted, isReadOnly);
+        recovery.replayLogs();
+        return new ReadView(recovery.sequence, recovery.trees);
+    }
+
+    private ManifestState manifest(Map<String, OptionSet> wanted, boolean isReadOnly) {
+        var current = storage.directory().resolve(ManifestState.CURRENT);
+        if (!wanted.containsKey(ColumnFamily.DEFAULT)) {
+            throw StatusException.invalid("Default column family not specified");
+        }
+        if (Files.exists(current) && options.is("errorIfExists") && !isReadOnly) {
+            throw StatusException.invalid(
+                    storage.directory() + ": exists (error_if_exists is true)");
+        }
+        if (Files.exists(current) || isReadOnly) {
+            return ManifestState.read(storage.directory());
+        }
+        if (!options.is("createIfMissing")) {
+            throw StatusException.invalid(
+                    current + ": does not exist (create_if_missing is false)");
+        }
+        if (!storage.logs().isEmpty()) {
+            throw StatusException.corruption(
+                    "While creating a new Db, wal_dir contains existing log files: "
+                            + storage.logs().getFirst().getFileName());
+        }
+        var comparator = wanted.get(ColumnFamily.DEFAULT).order().name().get();
+        var state =
+                new ManifestState(
+                        0,
+                        0,
+                        List.of(new Stored(0, ColumnFamily.DEFAULT, comparator, 0, List.of())));
+        storage.initialise(state);
+        return state;
+    }
+
+    private void load(ManifestState state, Map<String, OptionSet> wanted, boolean isReadOnly) {
+        var unopened = new ArrayList<String>();
+        for (var stored : state.families()) {
+            if (wanted.containsKey(stored.name())) {
+                load(new ColumnFamily(stored, wanted.get(stored.name())));
+            } else {
+                unopened.add(stored.name());
+            }
+        }
+        if (!unopened.isEmpty() && !isReadOnly) {
+            throw StatusException.invalid(
+                    "Column families not opened: " + String.join(", ", unopened));
+        }
+        storage.continueFrom(state);
+        sequence = state.sequence();
+    }
+
+    private void load(ColumnFamily family) {
+        var order = family.options().order();
+        if (!order.name().get().equals(family.stored().comparator())) {
+            throw StatusException.invalid(
+                    order.name().get()
+                            + ": does not match existing comparator "
+                            + family.stored().comparator());
+        }
+        var tree = new SortedTree(order.comparator());
+        for (long number : family.stored().tables()) {
+            var file = storage.table(number);
+            if (!Files.exists(file)) {
+                throw StatusException.corruption("Can't access " + file);
+            }
+            for (var change : DatabaseFiles.readTable(file)) {
+                tree = change.applyTo(tree, family.options().merge());
+            }
+        }
+        storage.families().put(family.id(), family);
+        trees.put(family.id(), tree);
+    }
+
+    private void replayLogs() {
+        long mode = options.number("walRecoveryMode");
+        for (var file : storage.logs()) {
+            long number = DatabaseStorage.number(file);
+            if (storage.families().values().stream()
+                    .anyMatch(it -> it.stored().firstLog() <= number)) {
+                var log = RecordFile.parse(DatabaseFiles.read(file));
+                var ending = replay(log.records(), number) ? log.ending() : Ending.CORRUPT;
+                if (ending == Ending.CORRUPT
+                        || ending == Ending.TORN && mode != TOLERATE_CORRUPTED_TAIL) {
+                    checkStopAt(file, ending, mode);
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Fails unless recovery may end at the damage in a log, which drops all later records.
+    private void checkStopAt(Path file, Ending ending, long mode) {
+        if (mode == SKIP_CORRUPTED || !options.is("paranoidChecks")) {
+            throw StatusException.unsupported("skipping damaged log records", file.toString());
+        }
+        if (mode != POINT_IN_TIME) {
+            throw StatusException.corruption("checksum mismatch in " + file);
+        }
+        for (var family : storage.families().values()) {
+            var stored = family.stored();
+            if (ending == Ending.CORRUPT
+                    && stored.firstLog() > DatabaseStorage.number(file)
+                    && !stored.tables().isEmpty()) {
+                throw StatusException.corruption(
+                        "SST file is ahead of WALs in CF " + stored.name());
+            }
+        }
+    }
+
+    /// @return false if a change is invalid, which RocksDB treats like a corrupt record
+    private boolean replay(List<byte[]> records, long log) {
+        try {
+            for (var record : records) {
+                var batch = BatchContents.decode(record);
+                sequence = Math.max(sequence, batch.sequence() + batch.count() - 1);
+                for (var change : batch.changes()) {
+                    var family = storage.families().get(change.family());
+                    if (family != null
+                            && family.stored().firstLog() <= log
+                            && change.kind() != KeyChange.Kind.LOG_DATA) {
+                        trees.compute(family.id(), (_, tree) -> family.apply(change, tree));
+                    }
+                }
+            }
+            return true;
+        } catch (StatusException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package io.faultline.substitute.rocksdb;
+
+import io.faultline.substitute.rocksdb.KeyChange.Kind;
+import io.faultline.substitute.rocksdb.ManifestState.Stored;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// The files of an open database, and the order in which they are written and synced. The
+/// database's lock guards it.
+final class DatabaseStorage {
+
+    private static final String LOCK = "LOCK";
+
+    /// A host runs one process, so only this process can hold the lock of a directory.
+    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+
+    private final Path directory;
+    private final Path logDirectory;
+    private final Map<Integer, ColumnFamily> families = new TreeMap<>();
+
+    /// Replaced logs that were not synced. They remain only if a flush has failed.
+    private final List<WriteAheadLog> closedLogs = new ArrayList<>();
+
+    private WriteAheadLog log;
+    private long nextFile;
+    private long manifest;
+    private int lastFamilyId;
+    private int deletionsDisabled;
+
+    DatabaseStorage(Path directory, OptionSet options) {
+        var walDir = (String) options.get("walDir");
+        this.directory = directory;
+        this.logDirectory = walDir.isEmpty() ? directory : Path.of(walDir).toAbsolutePath();
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    WriteAheadLog log() {
+        return log;
+    }
+
+    /// The column families that are not dropped, by id.
+    Map<Integer, ColumnFamily> families() {
+        return families;
+    }
+
+    Path table(long number) {
+        return directory.resolve(DatabaseFiles.numbered(number, ".sst"));
+    }
+
+    /// The log files, oldest first.
+    List<Path> logs() {
+        return files().filter(file -> file.toString().endsWith(".log") && number(file) >= 0)
+                .sorted((a, b) -> Long.compare(number(a), number(b)))
+                .toList();
+    }
+
+    static long number(Path file) {
+        return DatabaseFiles.number(file.getFileName().toString());
+    }
+
+    private Stream<Path> files() {
+        return Stream.of(directory, logDirectory)
+                .distinct()
+                .flatMap(it -> DatabaseFiles.list(it).stream().map(it::resolve));
+    }
+
+    void lock() {
+        DatabaseFiles.createDirectory(directory);
+        DatabaseFiles.createDirectory(logDirectory);
+        var file = directory.resolve(LOCK);
+        DatabaseFiles.attempt(
+                "open a file for lock", file, () -> DatabaseFiles.create(file).close());
+        if (!LOCKED.add(directory.normalize())) {
+            throw new StatusException(
+                    StatusException.Code.IOError,
+                    "lock hold by current process: " + file + ": No locks available");
+        }
+        nextFile = Math.max(1, files().mapToLong(DatabaseStorage::number).max().orElse(0) + 1);
+    }
+
+    /// Closes the logs without syncing them, and releases the lock.
+    void unlock() {
+        closedLogs.forEach(WriteAheadLog::close);
+        if (log != null) {
+            log.close();
+        }
+        LOCKED.remove(directory.normalize());
+    }
+
+    void destroy() {
+        if (Files.isDirectory(directory)) {
+            lock();
+            files().filter(file -> number(file) >= 0).forEach(DatabaseFiles::delete);
+            DatabaseFiles.delete(directory.resolve(ManifestState.CURRENT));
+            DatabaseFiles.delete(directory.resolve(LOCK));
+            DatabaseFiles.delete(logDirectory);
+            DatabaseFiles.delete(directory);
+            unlock();
+        }
+    }
+
+    /// Creates an empty database.
+    void initialise(ManifestState state) {
+        state.install(directory, nextFile++);
+    }
+
+    /// Continues from a manifest, whose column families the caller adds.
+    void continueFrom(ManifestState state) {
+        lastFamilyId = state.lastFamilyId();
+        for (var family : state.families()) {
+            nextFile = Math.max(nextFile, family.firstLog() + 1);
+        }
+    }
+
+    /// Flushes everything, and continues with a new log and a new manifest. The old ones may end in
+    /// a torn record.
+    void restart(ReadView view) {
+        switchLog();
+        var next = writeTables(families.values(), view, false);
+        long number = nextFile++;
+        state(view, next).install(directory, number);
+        manifest = number;
+        closedLogs.forEach(WriteAheadLog::close);
+        closedLogs.clear();
+        next.forEach((id, files) -> families.get(id).flushed(files));
+        deleteObsoleteFiles();
+    }
+
+    private void switchLog() {
+        var next = new WriteAheadLog(logDirectory, nextFile++);
+        if (log != null) {
+            closedLogs.add(log);
+        }
+        log = next;
+    }
+
+    /// Flushes column families atomically.
+    ///
+    /// @param compacts whether to replace all their tables by one
+    void flush(Collection<ColumnFamily> some, ReadView view, boolean compacts) {
+        if (!log.isEmpty()) {
+            log.flush();
+            switchLog();
+        }
+        for (var closed : closedLogs) {
+            if (families.size() > 1) {
+                closed.sync(); // Otherwise a part of a batch could survive without the rest.
+            }
+            closed.close();
+        }
+        closedLogs.clear();
+        var chosen =
+                families.values().stream()
+                        .filter(it -> some.contains(it) || !compacts && it.unflushedEntries() == 0)
+                        .toList();
+        var next = writeTables(chosen, view, compacts);
+        DatabaseFiles.syncDirectory(directory);
+        state(view, next).append(directory, manifest);
+        next.forEach((id, files) -> families.get(id).flushed(files));
+        deleteObsoleteFiles();
+    }
+
+    private Map<Integer, Stored> writeTables(
+            Collection<ColumnFamily> some, ReadView view, boolean compacts) {
+        var next = new TreeMap<Integer, Stored>();
+        for (var family : some) {
+            var tables = new ArrayList<>(family.stored().tables());
+            var changes = family.unflushed(view.tree(family));
+            if (compacts || !changes.isEmpty() && needsCompaction(family)) {
+                tables.clear();
+                changes.clear();
+                view.tree(family)
+                        .forEach((key, value) ->
+                                changes.add(new KeyChange(Kind.PUT, 0, key, value)));
+            }
+            if (!changes.isEmpty()) {
+                tables.add(writeTable(changes));
+            }
+            next.put(family.id(), family.stored().with(log.number(), tables));
+        }
+        return next;
+    }
+
+    private static boolean needsCompaction(ColumnFamily family) {
+        return !family.options().is("disableAutoCompactions")
+                && family.stored().tables().size()
+                        >= family.options().number("level0FileNumCompactionTrigger");
+    }
+
+    private long writeTable(List<KeyChange> changes) {
+        long number = nextFile++;
+        DatabaseFiles.writeTable(table(number), changes);
+        return number;
+    }
+
+    /// The manifest record in which some column families have other files.
+    private ManifestState state(ReadView view, Map<Integer, Stored> changed) {
+        var all = new TreeMap<Integer, Stored>();
+        families.forEach((id, family) -> all.put(id, family.stored()));
+        all.putAll(changed);
+        return new ManifestState(view.sequence(), lastFamilyId, List.copyOf(all.values()));
+    }
+
+    ColumnFamily create(String name, OptionSet options, ReadView view) {
+        var comparator = options.order().name().get();
+        var files = new Stored(++lastFamilyId, name, comparator, log.number(), List.of());
+        state(view, Map.of(files.id(), files)).append(directory, manifest);
+        var family = new ColumnFamily(files, options);
+        families.put(family.id(), family);
+        return family;
+    }
+
+    void drop(ColumnFamily family, ReadView view) {
+        families.remove(family.id());
+        state(view, Map.of()).append(directory, manifest);
+        deleteObsoleteFiles();
+    }
+
+    /// Adds a table whose keys have no unflushed changes.
+    void ingest(ColumnFamily family, List<KeyChange> changes, ReadView view) {
+        var tables = new ArrayList<>(family.stored().tables());
+        tables.add(writeTable(changes));
+        DatabaseFiles.syncDirectory(directory);
+        var files = family.stored().with(family.stored().firstLog(), tables);
+        state(view, Map.of(family.id(), files)).append(directory, manifest);
+        family.store(files);
+    }
+
+    /// Copies the tables into a new database. Everything must have been flushed.
+    void checkpoint(Path target, ReadView view) {
+        var temporary = target.resolveSibling(target.getFileName() + ".tmp");
+        DatabaseFiles.list(temporary).forEach(it -> DatabaseFiles.delete(temporary.resolve(it)));
+        DatabaseFiles.createDirectory(temporary);
+        for (var table : tables()) {
+            DatabaseFiles.write(temporary.resolve(table.getFileName()), DatabaseFiles.read(table));
+        }
+        state(view, Map.of()).install(temporary, manifest);
+        DatabaseFiles.rename(temporary, target);
+        DatabaseFiles.syncDirectory(target);
+    }
+
+    List<Path> tables() {
+        return families.values().stream()
+                .flatMap(family -> family.stored().tables().stream())
+                .map(this::table)
+                .toList();
+    }
+
+    Path manifestFile() {
+        return directory.resolve(ManifestState.fileName(manifest));
+    }
+
+    void disableDeletions() {
+        deletionsDisabled++;
+    }
+
+    void enableDeletions(boolean force) {
+        deletionsDisabled = force ? 0 : Math.max(0, deletionsDisabled - 1);
+    }
+
+    private void deleteObsoleteFiles() {
+        if (deletionsDisabled > 0) {
+            return;
+        }
+        var live = new HashSet<>(tables());
+        live.add(manifestFile());
+        long firstLog =
+                families.values().stream().mapToLong(it -> it.stored().firstLog()).min().orElse(0);
+        files().filter(file -> number(file) >= 0 && !live.contains(file))
+                .filter(file -> !file.toString().endsWith(".log") || number(file) < firstLog)
+                .forEach(DatabaseFiles::delete);
+    }
+}

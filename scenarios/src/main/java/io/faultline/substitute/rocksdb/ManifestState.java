@@ -1,0 +1,111 @@
+package io.faultline.substitute.rocksdb;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The files that make up a database. Each record of a manifest holds the complete state, and the
+/// file `CURRENT` names the manifest.
+record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
+
+    static final String CURRENT = "CURRENT";
+
+    /// A column family on the disk.
+    ///
+    /// @param name its bytes as ISO 8859-1
+    /// @param firstLog the oldest log that may have changes that are not in the tables
+    /// @param tables file numbers, oldest first
+    record Stored(int id, String name, String comparator, long firstLog, List<Long> tables) {
+
+        Stored with(long newFirstLog, List<Long> newTables) {
+            return new Stored(id, name, comparator, newFirstLog, List.copyOf(newTables));
+        }
+    }
+
+    static String fileName(long number) {
+        return "MANIFEST-" + DatabaseFiles.numbered(number, "");
+    }
+
+    /// Writes a new manifest and makes it the current one, durably.
+    void install(Path directory, long number) {
+        DatabaseFiles.write(directory.resolve(fileName(number)), encode());
+        var temporary = directory.resolve(DatabaseFiles.numbered(number, ".dbtmp"));
+        DatabaseFiles.write(
+                temporary, (fileName(number) + "\n").getBytes(StandardCharsets.US_ASCII));
+        DatabaseFiles.rename(temporary, directory.resolve(CURRENT));
+        DatabaseFiles.syncDirectory(directory);
+    }
+
+    void append(Path directory, long number) {
+        DatabaseFiles.append(directory.resolve(fileName(number)), encode());
+    }
+
+    private byte[] encode() {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(bytes)) {
+            out.writeLong(sequence);
+            out.writeInt(lastFamilyId);
+            for (var family : families) {
+                out.writeInt(family.id);
+                out.writeUTF(family.name);
+                out.writeUTF(family.comparator);
+                out.writeLong(family.firstLog);
+                out.writeInt(family.tables.size());
+                for (long table : family.tables) {
+                    out.writeLong(table);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return RecordFile.frame(bytes.toByteArray());
+    }
+
+    static ManifestState read(Path directory) {
+        if (DatabaseFiles.list(directory).stream().anyMatch(it -> it.startsWith("OPTIONS-"))) {
+            throw StatusException.unsupported("files of the native library", directory.toString());
+        }
+        var current =
+                new String(
+                        DatabaseFiles.read(directory.resolve(CURRENT)), StandardCharsets.US_ASCII);
+        if (!current.endsWith("\n") || DatabaseFiles.number(current.strip()) < 0) {
+            throw StatusException.corruption("CURRENT file corrupted");
+        }
+        var file = directory.resolve(current.strip());
+        var manifest = RecordFile.parse(DatabaseFiles.read(file));
+        if (manifest.ending() == RecordFile.Ending.CORRUPT || manifest.records().isEmpty()) {
+            throw StatusException.corruption("checksum mismatch in file " + file);
+        }
+        try {
+            return decode(
+                    new DataInputStream(new ByteArrayInputStream(manifest.records().getLast())));
+        } catch (IOException e) {
+            throw StatusException.io("reading file", file, e);
+        }
+    }
+
+    private static ManifestState decode(DataInputStream in) throws IOException {
+        var state = new ManifestState(in.readLong(), in.readInt(), new ArrayList<>());
+        while (in.available() > 0) {
+            var family =
+                    new Stored(
+                            in.readInt(),
+                            in.readUTF(),
+                            in.readUTF(),
+                            in.readLong(),
+                            new ArrayList<>());
+            for (int count = in.readInt(); count > 0; count--) {
+                family.tables.add(in.readLong());
+            }
+            state.families.add(family);
+        }
+        return state;
+    }
+}

@@ -1,0 +1,38 @@
+package io.faultline.substitute.rocksdb;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The objects behind the pointers that the `org.rocksdb` classes hold. Handles are never reused.
+final class NativeHandles {
+
+    private static final long FIRST = 0x7f00_0000_0000L;
+    private static final AtomicLong NEXT = new AtomicLong(FIRST);
+    private static final Map<Long, Object> OBJECTS = new ConcurrentHashMap<>();
+
+    private NativeHandles() {}
+
+    static long add(Object object) {
+        long handle = NEXT.getAndIncrement();
+        OBJECTS.put(handle, object);
+        return handle;
+    }
+
+    /// @return null for a null pointer
+    /// @throws IllegalStateException if the object was freed
+    static Object get(long handle) {
+        var object = OBJECTS.get(handle);
+        if (object == null && handle != 0) {
+            throw new IllegalStateException(
+                    "a RocksDB object was used after it was closed; with the native library this is"
+                            + " a use after free, which can crash the JVM");
+        }
+        return object;
+    }
+
+    /// @return null if it was already freed
+    static Object remove(long handle) {
+        return OBJECTS.remove(handle);
+    }
+}

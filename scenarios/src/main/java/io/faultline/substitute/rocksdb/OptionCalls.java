@@ -1,0 +1,154 @@
+package io.faultline.substitute.rocksdb;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The native methods of the option classes. An option is implemented, affects only performance, or
+/// is refused when it is set; so is any option that is not known.
+final class OptionCalls {
+
+    /// Options that change results and are implemented only for their default value.
+    private static final Set<String> DEFAULT_ONLY =
+            keys(
+                    """
+                    allowBlockingFlush allowGlobalSeqNo avoidFlushDuringRecovery bestEffortsRecovery
+                    ignoreRangeDeletions ingestBehind inplaceUpdateSupport iterStartTs
+                    maxSkippableInternalKeys readTier snapshotConsistency tailing timestamp
+                    valueSizeSoftLimit\
+                    """);
+
+    /// Methods without a getter that affect only performance or the information log.
+    private static final Set<String> TUNING =
+            keys(
+                    """
+                    optimizeForPointLookup setBottommostCompressionOptions setCompactionOptionsFIFO
+                    setCompactionOptionsUniversal setCompactionThreadLimiter setCompressionOptions
+                    setIncreaseParallelism setLogger setMemTableFactory setRateLimiter setRowCache
+                    setSstFileManager setSstPartitionerFactory setTableFactory
+                    setTablePropertiesCollectorFactory setWriteBufferManager\
+                    """);
+
+    /// The compaction styles that never drop data: level and universal.
+    private static final List<Long> COMPACTION_STYLES = List.of(0L, 1L);
+
+    private static final Map<String, String> FIXED =
+            Map.of("memTableFactoryName", "SkipListFactory", "tableFactoryName", "BlockBasedTable");
+
+    private OptionCalls() {}
+
+    private static Set<String> keys(String names) {
+        return Set.of(OptionSet.key(names).split("\\s+"));
+    }
+
+    static Object execute(NativeCall call) {
+        var method = call.method();
+        if (method.startsWith("new") || method.startsWith("copy")) {
+            return NativeHandles.add(create(call));
+        }
+        if (method.endsWith("FromProps")) {
+            return NativeHandles.add(parse(call.first(String.class)));
+        }
+        var options = call.self(OptionSet.class);
+        if (TUNING.contains(OptionSet.key(method)) || FIXED.containsKey(method)) {
+            return FIXED.get(method);
+        }
+        return switch (method) {
+            case "statistics" ->
+                    options.get(method) instanceof TickerCounts it ? NativeHandles.add(it) : 0;
+            case "setStatistics" -> options.set("statistics", call.handle(1, TickerCounts.class));
+            case "setMergeOperator" ->
+                    options.set("mergeOperator", call.handle(1, MergeFunction.class));
+            case "setMergeOperatorName" ->
+                    options.set("mergeOperator", MergeFunction.named(call.first(String.class)));
+            case "setComparatorHandle" -> options.set("comparator", comparator(call));
+            case "useFixedLengthPrefixExtractor", "useCappedPrefixExtractor" ->
+                    options.set("prefixLength", call.number(1));
+            case "optimizeLevelStyleCompaction", "optimizeUniversalStyleCompaction" ->
+                    options.set("writeBufferSize", call.number(1) / 4)
+                            .set("compactionStyle", method.contains("Level") ? 0 : 1);
+            case "optimizeForSmallDb" -> options.set("writeBufferSize", 2 << 20);
+            case "prepareForBulkLoad" -> options.set("disableAutoCompactions", true);
+            case "dbPathsLen", "cfPathsLen" -> 0;
+            case "setEnv" -> {
+                if (call.number(1) != TuningCalls.defaultEnv()) {
+                    throw call.unsupported();
+                }
+                yield null;
+            }
+            default -> access(call, options);
+        };
+    }
+
+    private static OptionSet create(NativeCall call) {
+        var options = new OptionSet();
+        var sources = call.handles(OptionSet.class);
+        if (sources.size() == 2) {
+            options.addAll(sources.getFirst(), OptionDefaults::isOfDatabase)
+                    .addAll(sources.getLast(), key -> !OptionDefaults.isOfDatabase(key));
+        } else if (sources.size() == 1) {
+            options.addAll(sources.getFirst(), _ -> true);
+        }
+        var flags = call.all(Boolean.class);
+        var names =
+                call.method().equals("newReadOptions")
+                        ? List.of("verifyChecksums", "fillCache")
+                        : List.of(
+                                "moveFiles",
+                                "snapshotConsistency",
+                                "allowGlobalSeqNo",
+                                "allowBlockingFlush");
+        for (int i = 0; i < flags.size(); i++) {
+            set(options, names.get(i), flags.get(i));
+        }
+        return options;
+    }
+
+    /// Reads `name=value;…`, as far as the values are numbers or booleans.
+    private static OptionSet parse(String text) {
+        var options = new OptionSet();
+        for (var setting : text.split(";")) {
+            var parts = setting.split("=", 2);
+            var value = OptionDefaults.parse(parts[parts.length - 1].strip());
+            if (parts.length < 2 || value instanceof String) {
+                throw StatusException.unsupported("this option", setting);
+            }
+            set(options, parts[0].strip(), value);
+        }
+        return options;
+    }
+
+    private static KeyOrder comparator(NativeCall call) {
+        if (call.arguments().get(1) instanceof Integer builtIn) {
+            return builtIn == 1 ? KeyOrder.REVERSE : KeyOrder.BYTEWISE;
+        }
+        return call.handle(1, KeyOrder.class);
+    }
+
+    private static Object access(NativeCall call, OptionSet options) {
+        if (call.method().startsWith("set") && call.arguments().size() == 2) {
+            set(options, call.method().substring(3), call.arguments().get(1));
+            return null;
+        }
+        var value = options.get(call.method());
+        if (value == null || call.arguments().size() != 1) {
+            throw call.unsupported();
+        }
+        return value;
+    }
+
+    private static void set(OptionSet options, String name, Object value) {
+        var key = OptionSet.key(name);
+        var standard = OptionDefaults.of(key);
+        var plain = value instanceof Number number ? (Object) number.longValue() : value;
+        if (standard == null) {
+            throw StatusException.unsupported("this option", name);
+        }
+        if (DEFAULT_ONLY.contains(key) && !standard.equals(plain)
+                || key.equals("compactionstyle") && !COMPACTION_STYLES.contains(plain)
+                || standard instanceof Boolean != value instanceof Boolean) {
+            throw StatusException.unsupported("this option", name + "=" + value);
+        }
+        options.set(key, value);
+    }
+}

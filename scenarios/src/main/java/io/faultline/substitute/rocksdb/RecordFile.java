@@ -1,0 +1,75 @@
+package io.faultline.substitute.rocksdb;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/// The contents of a file of checksummed records, up to the first damaged one.
+///
+/// A record is a marker, the length, its checksum, a marker, the payload, its checksum and a
+/// marker. The markers are not zero, which tells a write that a power failure tore from corrupted
+/// bits.
+record RecordFile(List<byte[]> records, Ending ending) {
+
+    private static final byte MARKER = (byte) 0xff;
+    private static final int HEADER = 10;
+    private static final int TRAILER = 5;
+    private static final int SECTOR = 512;
+
+    enum Ending {
+        COMPLETE,
+        /// The file ends inside a record, or a part of the record is zeroed.
+        TORN,
+        CORRUPT
+    }
+
+    static byte[] frame(byte[] payload) {
+        var record = ByteBuffer.allocate(HEADER + payload.length + TRAILER);
+        record.put(MARKER).putInt(payload.length).putInt(checksum(record.array(), 1, 4));
+        record.put(MARKER).put(payload).putInt(checksum(payload, 0, payload.length));
+        return record.put(MARKER).array();
+    }
+
+    static RecordFile parse(byte[] bytes) {
+        var records = new ArrayList<byte[]>();
+        var in = ByteBuffer.wrap(bytes);
+        int at = 0;
+        while (at < bytes.length) {
+            int start = at + HEADER;
+            if (start > bytes.length) {
+                return new RecordFile(records, Ending.TORN);
+            }
+            if (in.getInt(at + 5) != checksum(bytes, at + 1, 4) || in.getInt(at + 1) < 0) {
+                return new RecordFile(records, damage(bytes, at, start));
+            }
+            int length = in.getInt(at + 1);
+            if (length > bytes.length - start - TRAILER) {
+                return new RecordFile(records, Ending.TORN);
+            }
+            int end = start + length;
+            if (in.getInt(end) != checksum(bytes, start, length)) {
+                return new RecordFile(records, damage(bytes, at, end + TRAILER));
+            }
+            records.add(Arrays.copyOfRange(bytes, start, end));
+            at = end + TRAILER;
+        }
+        return new RecordFile(records, Ending.COMPLETE);
+    }
+
+    private static Ending damage(byte[] bytes, int from, int to) {
+        boolean isTorn = bytes[from] == 0 || bytes[to - 1] == 0;
+        var zeros = new byte[SECTOR];
+        for (int at = Math.ceilDiv(from, SECTOR) * SECTOR; at + SECTOR <= to; at += SECTOR) {
+            isTorn |= Arrays.equals(bytes, at, at + SECTOR, zeros, 0, SECTOR);
+        }
+        return isTorn ? Ending.TORN : Ending.CORRUPT;
+    }
+
+    private static int checksum(byte[] bytes, int from, int length) {
+        var crc = new CRC32C();
+        crc.update(bytes, from, length);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,69 @@
+package io.faultline.substitute.rocksdb;
+
+import io.faultline.substitute.Substitute;
+
+import java.util.Arrays;
+
+/// The entry point for all native methods of `org.rocksdb`.
+public final class RocksDbLibrary {
+
+    static {
+        Substitute.ROCKSDB.announce();
+    }
+
+    private RocksDbLibrary() {}
+
+    /// Executes a native method.
+    ///
+    /// @param receiver null for a static method
+    /// @return the boxed result; any number for a numeric type, and anything for `void`
+    /// @throws Exception a `RocksDBException` for a failed status
+    public static Object call(Class<?> owner, String method, Object receiver, Object... arguments)
+            throws Exception {
+        var name = method.endsWith("Jni") ? method.substring(0, method.length() - 3) : method;
+        var call = new NativeCall(owner, name, receiver, Arrays.asList(arguments));
+        try {
+            return dispatch(call);
+        } catch (StatusException e) {
+            throw (Exception) call.create("RocksDBException", e.getMessage(), status(call, e));
+        }
+    }
+
+    private static Object status(NativeCall call, StatusException failure) {
+        return call.create(
+                "Status",
+                call.constant("Status$Code", failure.code().name()),
+                call.constant("Status$SubCode", failure.subCode()),
+                failure.getMessage());
+    }
+
+    private static Object dispatch(NativeCall call) {
+        if (call.method().equals("disposeInternal")) {
+            if (NativeHandles.remove(call.number(0)) instanceof RocksDatabase database) {
+                database.close();
+            }
+            return null;
+        }
+        return switch (call.owner().getSimpleName()) {
+            case "RocksDB", "Checkpoint" -> DatabaseCalls.execute(call);
+            case "ColumnFamilyHandle" -> call.self(ColumnFamily.class).execute(call);
+            case "Snapshot" -> call.self(ReadView.class).sequence();
+            case "RocksIterator" -> call.self(TreeCursor.class).execute(call);
+            case "WriteBatch", "WriteBatchWithIndex", "Handler" -> BatchCalls.execute(call);
+            case "AbstractSlice", "Slice", "DirectSlice" -> SliceBytes.execute(call);
+            case "SstFileWriter" -> TableWriter.execute(call);
+            case "Statistics" -> TickerCounts.execute(call);
+            case "AbstractComparator" -> KeyOrder.execute(call);
+            case "StringAppendOperator", "UInt64AddOperator" -> MergeFunction.execute(call);
+            case "Options",
+                    "DBOptions",
+                    "ColumnFamilyOptions",
+                    "ReadOptions",
+                    "WriteOptions",
+                    "FlushOptions",
+                    "IngestExternalFileOptions" ->
+                    OptionCalls.execute(call);
+            default -> TuningCalls.execute(call);
+        };
+    }
+}

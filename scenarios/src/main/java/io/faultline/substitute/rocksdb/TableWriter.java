@@ -1,0 +1,86 @@
+package io.faultline.substitute.rocksdb;
+
+import io.faultline.substitute.rocksdb.KeyChange.Kind;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// An `SstFileWriter`, with its native methods.
+final class TableWriter {
+
+    private final Comparator<byte[]> order;
+    private final List<KeyChange> changes = new ArrayList<>();
+    private Path file;
+    private long size;
+
+    private TableWriter(Comparator<byte[]> order) {
+        this.order = order;
+    }
+
+    static Object execute(NativeCall call) {
+        if (call.method().equals("newSstFileWriter")) {
+            return NativeHandles.add(new TableWriter(call.options().order().comparator()));
+        }
+        var writer = call.self(TableWriter.class);
+        switch (call.method()) {
+            case "open" -> writer.open(Path.of(call.first(String.class)));
+            case "finish" -> writer.finish();
+            case "fileSize" -> {
+                return writer.size();
+            }
+            default -> writer.add(call);
+        }
+        return null;
+    }
+
+    private long size() {
+        return size;
+    }
+
+    private void open(Path path) {
+        DatabaseFiles.attempt("closing file", path, () -> DatabaseFiles.create(path).close());
+        changes.clear();
+        file = path;
+        size = 0;
+    }
+
+    private void add(NativeCall call) {
+        var kind = Kind.of(call);
+        if (kind == null) {
+            throw call.unsupported();
+        }
+        requireOpen();
+        var slices = call.handles(SliceBytes.class);
+        var change =
+                slices.isEmpty()
+                        ? KeyChange.of(kind, call)
+                        : new KeyChange(
+                                kind,
+                                0,
+                                slices.getFirst().bytes(),
+                                kind.hasValue ? slices.getLast().bytes() : null);
+        if (!changes.isEmpty() && order.compare(changes.getLast().key(), change.key()) >= 0) {
+            throw StatusException.invalid("Keys must be added in strict ascending order.");
+        }
+        changes.add(change);
+        size += change.key().length + (kind.hasValue ? change.value().length : 0);
+    }
+
+    private void finish() {
+        requireOpen();
+        if (changes.isEmpty()) {
+            throw StatusException.invalid("Cannot create sst file with no entries");
+        }
+        DatabaseFiles.writeTable(file, changes);
+        size = file.toFile().length();
+        file = null;
+    }
+
+    private void requireOpen() {
+        if (file == null) {
+            throw StatusException.invalid("File is not opened");
+        }
+    }
+}

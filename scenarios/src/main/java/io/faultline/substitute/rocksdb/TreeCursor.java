@@ -1,0 +1,122 @@
+package io.faultline.substitute.rocksdb;
+
+import io.faultline.substitute.rocksdb.SortedTree.Item;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/// A `RocksIterator`, with its native methods.
+final class TreeCursor {
+
+    private final RocksDatabase database;
+    private final ColumnFamily family;
+    private final byte[] lowerBound;
+    private final byte[] upperBound;
+
+    /// The length of the prefix that all keys after a seek must share; 0 if they need not.
+    private final int prefixLength;
+
+    private SortedTree tree;
+    private Item current;
+    private byte[] prefix;
+
+    TreeCursor(RocksDatabase database, ColumnFamily family, OptionSet options, ReadView view) {
+        this.database = database;
+        this.family = family;
+        this.tree = view.tree(family);
+        this.lowerBound = bound(options, "iterateLowerBound");
+        this.upperBound = bound(options, "iterateUpperBound");
+        this.prefixLength =
+                options.is("prefixSameAsStart")
+                                && family.options().get("prefixLength") instanceof Long length
+                        ? length.intValue()
+                        : 0;
+    }
+
+    private static byte[] bound(OptionSet options, String name) {
+        return Optional.ofNullable(options.pointer(name, SliceBytes.class))
+                .map(SliceBytes::bytes)
+                .orElse(null);
+    }
+
+    Object execute(NativeCall call) {
+        var method = call.method().replace("Direct", "").replace("ByteArray", "");
+        return switch (method) {
+            case "isValid0" -> current != null;
+            case "key0" -> result(call, valid().key());
+            case "value0" -> result(call, valid().value());
+            case "status0" -> null;
+            default -> {
+                current = within(move(method, call));
+                yield null;
+            }
+        };
+    }
+
+    private static Object result(NativeCall call, byte[] bytes) {
+        return call.arguments().size() == 1 ? bytes.clone() : (Object) call.fill(bytes);
+    }
+
+    private Item valid() {
+        if (current == null) {
+            throw new IllegalStateException(
+                    "a RocksIterator was used although isValid() is false; with the native library"
+                            + " the result is undefined, and can be a crash of the JVM");
+        }
+        return current;
+    }
+
+    private Item move(String method, NativeCall call) {
+        return switch (method) {
+            case "next0" -> tree.after(valid().key(), false);
+            case "prev0" -> tree.before(valid().key(), false);
+            case "seekToFirst0" -> startingAt(tree.after(lowerBound, true));
+            case "seekToLast0" -> startingAt(tree.before(upperBound, false));
+            case "seek0" -> {
+                var target = call.bytes(0);
+                prefix = prefixOf(target);
+                yield tree.after(isBelowRange(target) ? lowerBound : target, true);
+            }
+            case "seekForPrev0" -> {
+                var target = call.bytes(0);
+                prefix = prefixOf(target);
+                yield isAboveRange(target)
+                        ? tree.before(upperBound, false)
+                        : tree.before(target, true);
+            }
+            case "refresh0", "refresh1" -> {
+                tree =
+                        call.handleOr(ReadView.class, database.view(OptionSet.DEFAULTS))
+                                .tree(family);
+                yield null;
+            }
+            default -> throw call.unsupported();
+        };
+    }
+
+    private Item startingAt(Item item) {
+        prefix = item == null ? null : prefixOf(item.key());
+        return item;
+    }
+
+    private byte[] prefixOf(byte[] key) {
+        return Arrays.copyOf(key, Math.min(prefixLength, key.length));
+    }
+
+    private Item within(Item item) {
+        return item == null
+                        || isBelowRange(item.key())
+                        || isAboveRange(item.key())
+                        || !Arrays.equals(prefix, prefixOf(item.key()))
+                ? null
+                : item;
+    }
+
+    private boolean isBelowRange(byte[] key) {
+        return lowerBound != null && tree.order().compare(key, lowerBound) < 0;
+    }
+
+    private boolean isAboveRange(byte[] key) {
+        return upperBound != null && tree.order().compare(key, upperBound) >= 0;
+    }
+}

@@ -1,0 +1,70 @@
+package io.faultline.substitute.rocksdb;
+
+import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// One file of the write-ahead log.
+final class WriteAheadLog {
+
+    /// RocksDB's `writable_file_max_buffer_size`.
+    private static final int MAX_BUFFER = 1 << 20;
+
+    private final long number;
+    private final Path file;
+    private final FileOutputStream out;
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    private boolean isEmpty = true;
+    private boolean isDirectorySynced;
+
+    WriteAheadLog(Path directory, long number) {
+        this.number = number;
+        this.file = directory.resolve(DatabaseFiles.numbered(number, ".log"));
+        this.out = DatabaseFiles.create(file);
+    }
+
+    long number() {
+        return number;
+    }
+
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
+    /// Adds a record to the process's buffer.
+    void add(BatchContents batch) {
+        isEmpty = false;
+        buffer.writeBytes(RecordFile.frame(batch.encode()));
+        if (buffer.size() >= MAX_BUFFER) {
+            flush();
+        }
+    }
+
+    /// Hands the buffer to the operating system.
+    void flush() {
+        if (buffer.size() > 0) {
+            var bytes = buffer.toByteArray();
+            buffer.reset();
+            DatabaseFiles.attempt("appending to file", file, () -> out.write(bytes));
+        }
+    }
+
+    /// Persists what was flushed. The first call also persists the directory entry.
+    void sync() {
+        DatabaseFiles.attempt("fdatasync", file, () -> out.getFD().sync());
+        if (!isDirectorySynced) {
+            DatabaseFiles.syncDirectory(file.getParent());
+            isDirectorySynced = true;
+        }
+    }
+
+    /// Neither flushes nor syncs.
+    void close() {
+        try {
+            out.close();
+        } catch (IOException _) {
+            // Nothing was promised about unsynced data.
+        }
+    }
+}

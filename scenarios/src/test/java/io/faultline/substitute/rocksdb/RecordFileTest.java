@@ -1,0 +1,55 @@
+package io.faultline.substitute.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.substitute.rocksdb.RecordFile.Ending;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/// A manifest may end in a torn record, but must not be rolled back because of a corrupt one.
+class RecordFileTest {
+
+    private static final byte[] FIRST = {1, 2, 3};
+    private static final int SECOND_AT = RecordFile.frame(FIRST).length;
+
+    private static byte[] file() {
+        var payload = new byte[1500];
+        Arrays.fill(payload, (byte) 1);
+        var second = RecordFile.frame(payload);
+        return ByteBuffer.allocate(SECOND_AT + second.length)
+                .put(RecordFile.frame(FIRST))
+                .put(second)
+                .array();
+    }
+
+    private static void assertOnlyFirst(byte[] bytes, Ending ending) {
+        var parsed = RecordFile.parse(bytes);
+        assertThat(parsed.records()).containsExactly(FIRST);
+        assertThat(parsed.ending()).isEqualTo(ending);
+    }
+
+    @Test
+    void aTruncatedOrZeroedRecordIsTorn() {
+        var whole = file();
+        assertThat(RecordFile.parse(whole).records()).hasSize(2);
+        for (int length = SECOND_AT + 1; length < whole.length - 1; length++) {
+            var cut = Arrays.copyOf(whole, length);
+            assertOnlyFirst(cut, Ending.TORN);
+            assertOnlyFirst(Arrays.copyOf(cut, whole.length), Ending.TORN);
+        }
+        Arrays.fill(whole, 512, 1024, (byte) 0);
+        assertOnlyFirst(whole, Ending.TORN);
+    }
+
+    @Test
+    void aRecordWithAFlippedBitIsCorrupt() {
+        for (int offset : new int[] {1, 4, 5, 8, 10, 700, 1510, 1513}) {
+            var bytes = file();
+            bytes[SECOND_AT + offset] ^= 1;
+            assertOnlyFirst(bytes, Ending.CORRUPT);
+        }
+    }
+}
