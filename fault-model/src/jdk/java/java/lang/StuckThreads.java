@@ -52,7 +52,7 @@ public final class StuckThreads {
     }
 
     /// Where the code of the program stands.
-    static String line(Thread thread) {
+    public static String line(Thread thread) {
         return Stream.of(thread.getStackTrace())
                 .filter(frame -> frame.getModuleName() == null)
                 .findFirst()

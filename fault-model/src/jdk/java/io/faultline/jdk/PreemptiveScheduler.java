@@ -1,5 +1,7 @@
 package io.faultline.jdk;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// Schedules the threads of one process that runs with `preemptEvery`.
@@ -19,6 +21,7 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
     final SimulatedJvm jvm;
     final SplittableRandom random;
     private final boolean wakesSpuriously;
+    private final Set<String> reported = new HashSet<>();
     private int failures;
     private int skipped;
 
@@ -86,6 +89,18 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
     final int depthInCall() {
         int bits = random.nextInt(2, DEPTH_BITS + 1);
         return random.nextInt(1 + (1 << bits)) - 1;
+    }
+
+    /// Records a spurious wake-up of the running thread, once for each line of the program.
+    final void reportWakeUp() {
+        var location = StuckThreads.line(Thread.currentThread());
+        if (reported.add(location)) {
+            var thread = Thread.currentThread().getName();
+            ProgramThreads.outside(() -> {
+                jvm.platform().wokeSpuriously(thread, location);
+                return null;
+            });
+        }
     }
 
     /// Whether the wait that begins now returns without a reason.

@@ -2,14 +2,12 @@ package io.faultline.jdk;
 
 import jdk.internal.vm.annotation.Hidden;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.AbstractQueuedSynchronizer.ConditionObject;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 
-/// Replaces a program's calls of `Object.wait`, `Condition.await` and `LockSupport.park` when it
-/// runs with `preemptEvery`. Their specifications allow them to return without a reason, and here
-/// they sometimes do so at once. A call that must throw an exception still does.
+/// Replaces a program's calls of `Object.wait` and `LockSupport.park` when it runs with
+/// `preemptEvery`. Their specifications allow them to return without a reason, and here they
+/// sometimes do so at once. A call that must throw an exception still does. `Condition.await` is
+/// left alone, since the JDK's implementation never returns spuriously.
 ///
 /// The methods are hidden from stack traces.
 public final class SpuriousWakeUps {
@@ -20,22 +18,16 @@ public final class SpuriousWakeUps {
 
     private static boolean wakes() {
         var scheduler = PreemptionPoints.scheduler();
-        return scheduler != null && !Thread.currentThread().isInterrupted() && scheduler.wakesNow();
+        if (scheduler == null || Thread.currentThread().isInterrupted() || !scheduler.wakesNow()) {
+            return false;
+        }
+        scheduler.reportWakeUp();
+        return true;
     }
 
     @Hidden
     private static boolean wakesOnMonitor(Object monitor) {
         return Thread.holdsLock(monitor) && wakes();
-    }
-
-    /// Other implementations of [Condition] may promise more, so only the JDK's is affected.
-    @Hidden
-    private static boolean wakesOn(Condition condition) throws InterruptedException {
-        if (condition instanceof ConditionObject && wakes()) {
-            condition.awaitNanos(0); // Throws unless the thread holds the lock.
-            return true;
-        }
-        return false;
     }
 
     @Hidden
@@ -57,43 +49,6 @@ public final class SpuriousWakeUps {
         if (millis < 0 || nanos < 0 || nanos >= NANOS_PER_MILLI || !wakesOnMonitor(monitor)) {
             monitor.wait(millis, nanos);
         }
-    }
-
-    @Hidden
-    public static void await(Condition condition) throws InterruptedException {
-        if (!wakesOn(condition)) {
-            condition.await();
-        }
-    }
-
-    @Hidden
-    public static boolean await(Condition condition, long time, TimeUnit unit)
-            throws InterruptedException {
-        return unit.toNanos(time) > 0 && wakesOn(condition) || condition.await(time, unit);
-    }
-
-    @Hidden
-    public static long awaitNanos(Condition condition, long nanos) throws InterruptedException {
-        if (nanos <= 0) {
-            return condition.awaitNanos(nanos);
-        }
-        long start = Clocks.nanoTime();
-        return wakesOn(condition)
-                ? nanos - (Clocks.nanoTime() - start)
-                : condition.awaitNanos(nanos);
-    }
-
-    @Hidden
-    public static void awaitUninterruptibly(Condition condition) {
-        try {
-            if (wakesOn(condition)) {
-                return;
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return;
-        }
-        condition.awaitUninterruptibly();
     }
 
     @Hidden

@@ -102,6 +102,9 @@ public interface Platform {
     /// @param stack its stack trace, with those of its causes
     void failed(String thread, String exception, String stack, boolean isAssertion);
 
+    /// A wait has returned without a reason, for the first time at this line of the program.
+    void wokeSpuriously(String thread, String location);
+
     /// The program does what cannot be done in virtual time: ends the run.
     ///
     /// @param why for people

@@ -47,6 +47,12 @@ public sealed interface ProgramObserved extends OfPart {
     record ThreadFreed(String thread) implements ProgramObserved {}
 
     @Definition(
+            "with `preemptEvery`, a wait of thread `thread` returns spuriously at `location`; only"
+                    + " the first time for each location and start of a program")
+    @Sentence(about = TRUTH, value = "has a spurious wake-up in thread '{thread}' at {location}")
+    record SpuriousWakeup(String thread, String location) implements ProgramObserved {}
+
+    @Definition(
             "thread `thread` of a program throws the uncaught exception `exception`; `stack` is its"
                     + " stack trace")
     @Sentence(about = TRUTH, value = "has an uncaught exception in thread '{thread}': {exception}")

@@ -13,6 +13,7 @@ import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.disk.ProgramDisk;
@@ -275,6 +276,11 @@ public final class NodePlatform implements Platform {
                         isAssertion
                                 ? new AssertionFailed(thread, exception, stack)
                                 : new UncaughtException(thread, exception, stack)));
+    }
+
+    @Override
+    public void wokeSpuriously(String thread, String location) {
+        observing(() -> Kronos.observe(new SpuriousWakeup(thread, location)));
     }
 
     /// Listeners of the trace run inside the program's call. Their exceptions must end the run: a

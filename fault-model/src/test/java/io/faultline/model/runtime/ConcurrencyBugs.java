@@ -17,7 +17,6 @@ import java.util.PriorityQueue;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
 
 /// Small programs with one concurrency bug each. The first argument is `buggy` or `fixed`; the
@@ -68,7 +67,6 @@ final class ConcurrencyBugs {
             case "SimpleDateFormat" -> dateFormat();
             case "DecimalFormat" -> decimalFormat();
             case "wait" -> monitorWait();
-            case "await" -> conditionAwait();
             case "park" -> park();
             case "long stall" -> longStall();
             case "many writers" -> manyWriters();
@@ -215,26 +213,6 @@ final class ConcurrencyBugs {
                             first = 1;
                             lock.notifyAll();
                         }
-                    }
-                });
-    }
-
-    private void conditionAwait() throws InterruptedException {
-        var mutex = new ReentrantLock();
-        var isSet = mutex.newCondition();
-        inParallel(
-                2,
-                number -> {
-                    mutex.lock();
-                    try {
-                        if (number == 0) {
-                            awaitFirst(() -> isSet.await());
-                        } else {
-                            first = 1;
-                            isSet.signalAll();
-                        }
-                    } finally {
-                        mutex.unlock();
                     }
                 });
     }

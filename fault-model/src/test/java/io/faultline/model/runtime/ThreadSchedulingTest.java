@@ -6,12 +6,14 @@ import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -53,7 +55,6 @@ class ThreadSchedulingTest {
                     "SimpleDateFormat",
                     "DecimalFormat",
                     "wait",
-                    "await",
                     "park",
                     "long stall",
                     "many writers",
@@ -97,6 +98,22 @@ class ThreadSchedulingTest {
                         .mapToObj(seed -> output(run("buggy", List.of(bug), 1, seed)));
 
         assertThat(outputs.anyMatch(List.of(bug, "done")::equals)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wait", "park"})
+    void theTraceShowsWhereAThreadWokeUpSpuriously(String bug) {
+        var failed =
+                LongStream.rangeClosed(1, 200)
+                        .mapToObj(seed -> run("buggy", List.of(bug), 1, seed))
+                        .filter(run -> output(run).contains(bug))
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(failed.trace().all(SpuriousWakeup.class).map(SpuriousWakeup::location))
+                .singleElement()
+                .asString()
+                .contains("ConcurrencyBugs.java:");
     }
 
     @Test

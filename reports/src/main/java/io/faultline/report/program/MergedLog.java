@@ -18,6 +18,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
@@ -160,6 +161,11 @@ final class MergedLog {
                             entry,
                             LogLevel.ERROR,
                             "assertion failed in thread '" + thread + "': " + exception);
+            case SpuriousWakeup(var thread, var location) ->
+                    event(
+                            entry,
+                            LogLevel.INFO,
+                            "spurious wake-up of thread '" + thread + "' at " + location);
             case ThreadDeadlock(var threads, _) ->
                     event(entry, LogLevel.ERROR, "deadlock between threads " + threads);
             case ProgramHung(var why) ->

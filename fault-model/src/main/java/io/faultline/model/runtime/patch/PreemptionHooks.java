@@ -52,12 +52,6 @@ final class PreemptionHooks implements CodeTransform {
                     .collect(Collectors.toUnmodifiableSet());
 
     private static final Set<String> MONITOR_WAITS = Set.of("wait()V", "wait(J)V", "wait(JI)V");
-    private static final Set<String> CONDITION_WAITS =
-            Set.of(
-                    "await()V",
-                    "await(JLjava/util/concurrent/TimeUnit;)Z",
-                    "awaitNanos(J)J",
-                    "awaitUninterruptibly()V");
     private static final Set<String> PARKS =
             Set.of(
                     "park()V",
@@ -139,14 +133,10 @@ final class PreemptionHooks implements CodeTransform {
         if (call.opcode() != Opcode.INVOKESTATIC && MONITOR_WAITS.contains(method)) {
             return type.insertParameterTypes(0, ConstantDescs.CD_Object);
         }
-        return switch (call.owner().asInternalName()) {
-            case "java/util/concurrent/locks/Condition" ->
-                    CONDITION_WAITS.contains(method)
-                            ? type.insertParameterTypes(0, call.owner().asSymbol())
-                            : null;
-            case "java/util/concurrent/locks/LockSupport" -> PARKS.contains(method) ? type : null;
-            default -> null;
-        };
+        boolean parks =
+                call.owner().name().equalsString("java/util/concurrent/locks/LockSupport")
+                        && PARKS.contains(method);
+        return parks ? type : null;
     }
 
     /// Pushes a copy of the receiver, if the arguments above it take at most two slots. Saving them
