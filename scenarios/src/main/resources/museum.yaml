@@ -445,25 +445,25 @@ defects:
       leader, it synchronises other servers from this list, and they permanently lack those writes.
     scenario: zookeeper/lost-writes.yaml
     verdict: no-acknowledged-write-lost
-    found: { seeds: 1..15, failing: 1, first: 13, after: 47 s }
+    seed: 36
     faults: |
-      - during: 24658ms..48898ms
-        kill: { nodes: [zk3, zk4] }
-      - during: 35661ms..1m
-        kill: { nodes: [zk2, zk5] }
-      - every: 4338ms
-        for: 3413ms
-        within: 42310ms..55326ms
+      - during: 45943ms..1m
         kill: { nodes: [zk1] }
+      - every: 4581ms
+        for: 396ms
+        within: 46255ms..1m
+        kill: { nodes: [zk4] }
+      - during: 46650ms..51524ms
+        kill: { nodes: [zk5] }
     explained: |
-      29.658s  fault 0 begins: kill of zk3, zk4
-      40.661s  fault 1 begins: kill of zk2, zk5
-      51.648s  fault 2 begins: kill of zk1
-      └─ 80.105s  no-acknowledged-write-lost  (also requires fault 0 and fault 1)
+      50.943s  fault 0 begins: kill of zk1
+      55.836s  fault 1 begins: kill of zk4
+      └─ 80.105s  no-acknowledged-write-lost  (also requires fault 0 and fault 2)
+      51.650s  fault 2 begins: kill of zk5
     rare: |
       A server that was down must rejoin and then become leader before the others have caught up. The scenario therefore has
-      five servers and up to twenty kills. With `--set logLevel=info`, the report of seed 13 shows the defect: at 59.6 s the
-      leader zk4 logs a `maxCommittedLog` 55 writes behind its `lastProcessedZxid`.
+      five servers and up to twenty kills. With seed 36, zk5 rejoins and receives 22 writes at 56.7 s. It leads from
+      60.6 s, and at 65.0 s sends zk1 a `DIFF` without them.
     helped: Release 3.9.4 has the fix.
     settings: { release: 3.9.4 }
   zookeeper-2845:
@@ -477,7 +477,7 @@ defects:
       that data nor on any other server. These writes are never removed, so they appear after the server's next restart.
     scenario: zookeeper/different-data.yaml
     verdict: linearizable
-    found: { seeds: 1..24, failing: 2, first: 10, after: less than 15 s }
+    seed: 10
     faults: |
       - during: 2045700us..3245700us
         kill: { nodes: [zk2] }
@@ -489,7 +489,7 @@ defects:
       7.046s  fault 0 begins: kill of zk2
       5.014s  fault 1 begins: partial-split of zk1 and zk3
       15.240s  fault 2 begins: kill of zk3
-      └─ 80.463s  linearizable  (also requires fault 0 and fault 1)
+      └─ 80.396s  linearizable  (also requires fault 0 and fault 1)
     rare: |
       The leader must be killed while a write is in its log and nowhere else. Slow disks and a slow network widen that
       window.
@@ -507,21 +507,23 @@ defects:
       server lacks everything that was in the snapshot.
     scenario: zookeeper/after-snapshot.yaml
     verdict: no-acknowledged-write-lost
-    found: { seeds: 1..16, failing: 12, first: 1, after: less than 15 s }
+    seed: 3
     faults: |
       - after: { printed: { line: /Sending snapshot/ } }
         for: 3s
         kill: { nodes: { role: leader } }
-      - during: 21482ms..29782ms
+      - during: 10108ms..29280ms
+        kill: { nodes: [zk2] }
+      - during: 52841ms..55512ms
         kill: { nodes: [zk1] }
     explained: |
-      25.003s  fault 0 begins: kill of {role: leader}
-      26.482s  fault 1 begins: kill of zk1
-      └─ 80.303s  no-acknowledged-write-lost  (also requires fault 0)
+      26.204s  fault 0 begins: kill of {role: leader}
+      15.108s  fault 1 begins: kill of zk2
+      57.841s  fault 2 begins: kill of zk1
+      └─ 80.203s  no-acknowledged-write-lost  (also requires fault 0)
     rare: |
       The leader must crash between two packets that it sends back to back. One fault therefore
-      [waits](../guide/faults.md#when) until the leader logs that it is sending a snapshot. Without that fault, none of
-      these seeds fails.
+      [waits](../guide/faults.md#when) until the leader logs that it is sending a snapshot.
     helped: Release 3.5.10 has the fix.
     settings: { release: 3.5.10 }
   zookeeper-4785:
@@ -538,7 +540,7 @@ defects:
       instead of servers that have the writes, which are then lost.
     scenario: zookeeper/joining.yaml
     verdict: no-acknowledged-write-lost
-    found: { seeds: 1..15, failing: 1, first: 8, after: 18 s }
+    seed: 36
     faults: |
       - every: 5s
         jitter: 0s..2s
@@ -549,13 +551,15 @@ defects:
         times: 10
         kill: { nodes: { nodes: [zk1, zk2, zk3], mode: one } }
     explained: |
-      11.463s  fault 0 begins: kill of {nodes: [zk1, zk2, zk3], mode: one}
-      17.945s  fault 1 begins: kill of {nodes: [zk1, zk2, zk3], mode: one}
-      └─ 80.408s  no-acknowledged-write-lost  (also requires fault 0)
+      11.789s  fault 0 begins: kill of {nodes: [zk1, zk2, zk3], mode: one}
+      18.006s  fault 1 begins: kill of {nodes: [zk1, zk2, zk3], mode: one}
+      └─ 80.368s  no-acknowledged-write-lost  (also requires fault 0)
     rare: |
       A server must stop within a window of a few milliseconds, and the leader must stop before that server is back. The
       servers therefore batch their writes (`flushDelay`), which widens the window, and one fault
-      [waits](../guide/faults.md#when) until a server joins. With slow disks instead of batching, none of 36 seeds failed.
+      [waits](../guide/faults.md#when) until a server joins.
+      With seed 8, a kill instead leaves an empty log, which prevents a restart
+      ([ZOOKEEPER-2332](https://github.com/apache/zookeeper/pull/2141)).
     helped: Release 3.9.2 has the fix.
     settings: { release: 3.9.2 }
   curator-696:
@@ -572,7 +576,7 @@ defects:
       leader too.
     scenario: curator/two-leaders.yaml
     verdict: "1 × printed {line: leads} between 158.000s and 159.000s"
-    found: { seeds: 1..12, failing: 2, first: 7, after: less than 15 s }
+    seed: 1
     faults: |
       - during: 53304ms..67458ms
         isolation: { nodes: [zk1], direction: out }
@@ -581,7 +585,7 @@ defects:
     explained: |
       63.304s  fault 0 begins: isolation of zk1
       69.892s  fault 1 begins: isolation of zk3
-      └─ 158.001s  1 × printed {line: leads} between 158.000s and 159.000s  (also requires fault 0)
+      └─ 158.000s  1 × printed {line: leads} between 158.000s and 159.000s  (also requires fault 0)
     rare: |
       ZooKeeper must be unreachable for the length of the session timeout, and the client must reconnect before the old
       znode is deleted.
@@ -601,7 +605,7 @@ defects:
       log entries. Something is broken!* Users have reported this message, but it is not known whether this was the cause.
     scenario: zookeeper/first-snapshot.yaml
     verdict: eventually programs-up
-    found: { seeds: 1..16, failing: 9, first: 1, after: less than 15 s }
+    seed: 1
     faults: |
       - during: 0ms..2300us
         crash: { nodes: [zk1] }

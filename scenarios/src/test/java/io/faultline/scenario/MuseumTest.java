@@ -43,7 +43,7 @@ class MuseumTest {
 
             A search finds each of these defects by running the [unmodified application](../guide/applications.md).
 
-            | Defect | Release | Verdict | Time to find |
+            | Defect | Release | Verdict | Seed |
             |---|---|---|---|
             """;
 
@@ -143,7 +143,7 @@ class MuseumTest {
                                                 name,
                                                 defect.release(),
                                                 defect.verdict(),
-                                                defect.found().after())));
+                                                defect.seed())));
         golden(
                 file,
                 Golden.read(file).replaceFirst("(?s)\n+\\| Incident .*", "\n")

@@ -18,22 +18,14 @@ public record Defect(
         @Setting("a summary of the sources") String told,
         @Setting("the scenario, a file in docs/examples/applications") String scenario,
         @Setting("the expectation that fails in the run") String verdict,
-        @Setting("the results of searching the scenario") Found found,
+        @Setting("a seed that shows the defect") long seed,
         @Setting("the required faults, in scenario syntax") String faults,
         @Setting("the output of explain for a run with these faults") String explained,
         @Setting("why the defect is rare, or how to trigger it") String rare,
         @Setting("the fix") String helped,
-        @Setting("the fix as settings, with which no seed of the search fails")
-                Map<String, String> settings) {
+        @Setting("the fix as settings, with which that seed passes") Map<String, String> settings) {
 
     private static final String FOLDER = "docs/examples/applications/";
-
-    /// Measured results of a search.
-    public record Found(
-            @Setting("the seeds searched, such as 1..40") String seeds,
-            @Setting("the number of failing seeds") int failing,
-            @Setting("the first failing seed") long first,
-            @Setting("the time to find the first failure, on two cores") String after) {}
 
     public Defect {
         sources = List.copyOf(sources);

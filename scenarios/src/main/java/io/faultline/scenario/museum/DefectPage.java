@@ -10,7 +10,6 @@ public record DefectPage(Defect defect) {
 
     /// It in Markdown.
     public String text() {
-        var found = defect.found();
         var file = defect.file();
         return """
         # %s
@@ -27,12 +26,11 @@ public record DefectPage(Defect defect) {
 
         ## Search results
 
-        [%s](../examples/applications/%s) runs the unmodified application.
+        [%s](../examples/applications/%s) runs the unmodified application. Seed %s shows the defect:
 
-        | `./faultline search %s --seeds %s` | Failing seeds |
-        |---|---|
-        | default settings | %s; the first is seed %s, found in %s on two cores |
-        | with `%s` | none |
+        ```
+        ./faultline search %s --seeds 1..%s
+        ```
 
         %s
 
@@ -74,14 +72,11 @@ public record DefectPage(Defect defect) {
                         defect.told().strip(),
                         defect.scenario().replaceFirst(".*/", ""),
                         defect.scenario(),
+                        defect.seed(),
                         file,
-                        found.seeds(),
-                        found.failing(),
-                        found.first(),
-                        found.after(),
-                        defect.options().strip(),
+                        defect.seed(),
                         defect.rare().strip(),
-                        found.first(),
+                        defect.seed(),
                         Quantity.count(
                                 defect.faults().lines().filter(it -> it.startsWith("-")).count(),
                                 "fault"),
@@ -89,9 +84,9 @@ public record DefectPage(Defect defect) {
                         defect.explained().stripTrailing(),
                         defect.helped().strip(),
                         file,
-                        found.first(),
+                        defect.seed(),
                         file,
-                        found.first(),
+                        defect.seed(),
                         defect.options());
     }
 }

@@ -86,7 +86,7 @@ class KnownDefectsTest {
         assertThat(violated(defect, few, Map.of())).contains(defect.verdict());
     }
 
-    /// The seed draws twenty faults, and what each changes is not known before.
+    /// The seed draws seven faults, and what each changes is not known before.
     @Test
     @Tag("slow")
     @Tag("defects")
@@ -97,12 +97,12 @@ class KnownDefectsTest {
         var runs = new AtomicInteger();
         var shrunk =
                 Shrink.of(
-                                scenario.withSeed(defect.found().first()),
+                                scenario.withSeed(defect.seed()),
                                 new LocalEngine(2),
                                 2,
                                 () -> runs.incrementAndGet() > 30)
                         .orElseThrow();
-        assertThat(shrunk.original().faults()).hasSize(20);
+        assertThat(shrunk.original().faults()).hasSize(7);
         assertThat(shrunk.scenario().faults()).hasSizeLessThanOrEqualTo(3);
         assertThat(shrunk.signature().text()).contains(defect.verdict());
     }
@@ -110,7 +110,7 @@ class KnownDefectsTest {
     private static List<String> violated(
             Defect defect, Source source, Map<String, String> settings) {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, settings);
-        var run = Run.of(scenario.withSeed(defect.found().first()), "", "");
+        var run = Run.of(scenario.withSeed(defect.seed()), "", "");
         return run.result().verdict().judgements().stream()
                 .filter(judgement -> judgement.answer() == Answer.VIOLATED)
                 .map(Judgement::name)
