@@ -226,7 +226,7 @@ class EvidenceTest {
     }
 
     @Test
-    void aRareWarningIsFollowedToTheLinesOfOtherHostsThatMentionItsIdentifier() {
+    void aWarningIsFollowedToTheLinesOfOtherHostsThatMentionItsIdentifier() {
         var trace = new ProgramTrace("db", "peer").print(1, "peer", "INFO sync to 0x10093");
         trace.print(2, "peer", "INFO sync to 0x10094").print(3, "db", "INFO loaded 0x10093");
         trace.print(4, "db", "WARN truncating to 0x10093").print(5, "peer", "INFO at 0x10093");
@@ -234,7 +234,11 @@ class EvidenceTest {
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
 
         assertThat(texts(evidence(trace.checked(DURABLE)).related().orElseThrow()))
-                .containsExactly("peer INFO sync to 0x10093", "db WARN truncating to 0x10093");
+                .containsExactly(
+                        "peer INFO sync to 0x10093",
+                        "peer INFO sync to 0x10094",
+                        "db INFO loaded 0x10093",
+                        "db WARN truncating to 0x10093");
     }
 
     @Test
@@ -254,9 +258,31 @@ class EvidenceTest {
         assertThat(texts(evidence.related().orElseThrow()))
                 .containsExactly(
                         "leader INFO Log - received 0x100ca",
+                        "leader INFO Log - received 0x10fff",
                         "leader INFO sync 1 max=0x10093 last=0x100ca",
                         "leader INFO sync 2 max=0x10093 last=0x100ca",
                         "db WARN truncating to 0x10093 (also on peer)");
+    }
+
+    @Test
+    void ofSeveralWarningsTheOneIsFollowedThatAnotherHostHandledSinceTheMissingWrite() {
+        var trace =
+                new ProgramTrace("db", "leader", "client").print(1, "leader", "INFO at 0x3000f");
+        trace.print(100, "client", "call 1: add s x").print(101, "client", "call 1 returned");
+        trace.print(150, "leader", "WARN got 0x4000e expected 0x1");
+        trace.print(160, "leader", "INFO unrelated").print(299, "leader", "INFO sending the log");
+        trace.print(300, "db", "WARN got 0x40001 expected 0x3000f");
+        trace.print(301, "db", "WARN got 0x50001 expected 0x4000e");
+        trace.print(302, "db", "WARN got 0x60001 expected 0x5000e");
+        trace.print(400, "client", "call 2: list s db").print(401, "client", "call 2 returned");
+
+        assertThat(texts(evidence(trace.checked(DURABLE)).related().orElseThrow()))
+                .containsExactly(
+                        "leader INFO at 0x3000f",
+                        "leader WARN got 0x4000e expected 0x1",
+                        "leader INFO sending the log",
+                        "db WARN got 0x40001 expected 0x3000f",
+                        "db WARN got 0x50001 expected 0x4000e");
     }
 
     @Test

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
 /// @param discarded what the crashes before the failure discarded from the disks
 /// @param roles the roles that hosts had before the failure
-/// @param related a rare warning of the failing host, after the lines that led to it on another
-///   host
+/// @param related a warning of the failing host, after the lines that led to it on another host
 /// @param identifier the word that connects the related lines
 /// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
 ///   the same dump

@@ -158,7 +158,11 @@ final class EvidenceSearch {
         var accused = accused();
         Predicate<String> suspect =
                 host -> !replicas.diverged() || accused.isEmpty() || accused.contains(host);
-        var related = RelatedLines.of(run, warnings.rare());
+        var related =
+                RelatedLines.of(
+                        run,
+                        warnings.identified(),
+                        missing.isEmpty() ? firstFault() : run.end(missing.getFirst()));
         return new Evidence(
                 check.name(),
                 Quantity.inMilliseconds(Excerpts.sentence(check.remark())),

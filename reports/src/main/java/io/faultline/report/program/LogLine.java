@@ -37,6 +37,12 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
         return new Evidence.Line(entry, time, host, Excerpts.around(text, position));
     }
 
+    /// The excerpt without the logger's prefix.
+    Evidence.Line message(int position) {
+        var excerpt = excerpt(position);
+        return excerpt.withText(LogMessage.of(excerpt.text()));
+    }
+
     /// The host on which something was observed.
     static String host(Trace.Entry entry) {
         return switch (entry.what()) {

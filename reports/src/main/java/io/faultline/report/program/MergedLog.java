@@ -10,8 +10,10 @@ import io.faultline.model.observation.Observed.NodeResumed;
 import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -19,6 +21,8 @@ import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
+import io.faultline.model.observation.ProgramObserved.SubprocessExited;
+import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
@@ -170,6 +174,22 @@ final class MergedLog {
                     event(entry, LogLevel.ERROR, "deadlock between threads " + threads);
             case ProgramHung(var why) ->
                     event(entry, LogLevel.WARN, "hung: no thread can run again, and " + why);
+            case AgentStarted(var name) -> event(entry, LogLevel.INFO, "started the agent " + name);
+            case SubprocessExited(var command, int code) ->
+                    event(
+                            entry,
+                            LogLevel.INFO,
+                            "subprocess '" + command + "' exited with code " + code);
+            case SubprocessNotFound(var command) ->
+                    event(entry, LogLevel.WARN, "subprocess '" + command + "': command not found");
+            case NativeCodeUsed(var name, boolean simulated) ->
+                    event(
+                            entry,
+                            LogLevel.INFO,
+                            (simulated
+                                            ? "called the simulated C function "
+                                            : "loaded the JNI library ")
+                                    + name);
             default -> event(entry, LogLevel.INFO, what.toString());
         };
     }

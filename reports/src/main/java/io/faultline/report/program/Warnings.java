@@ -18,6 +18,7 @@ final class Warnings {
 
     private static final int SHOWN = 15;
     private static final int RARE = 5;
+    private static final int IDENTIFIED = 30;
     private static final int DISTINCT = 10_000;
 
     /// @param line the member that is closest to the focus
@@ -28,6 +29,7 @@ final class Warnings {
     private final SimTime to;
     private final SimTime focus;
     private final Set<String> accused;
+    private final Nearest<Line> identified;
     private int ungrouped;
 
     /// @param accused the hosts that the violation names
@@ -36,11 +38,16 @@ final class Warnings {
         this.from = from;
         this.to = to;
         this.focus = focus;
+        identified = new Nearest<>(focus, IDENTIFIED);
     }
 
     void read(LogLine line) {
         if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
+        }
+        if (line.source() == Source.OUTPUT && accused.contains(line.host())) {
+            var message = line.message(0);
+            Identifiers.last(message.text()).ifPresent(_ -> identified.add(line.time(), message));
         }
         // When a host is down, connections fail on all others; these must not crowd out their
         // output.
@@ -50,7 +57,7 @@ final class Warnings {
                         : line.host();
         var key = List.of(host, LogTemplate.of(line.text()));
         if (groups.size() < DISTINCT || groups.containsKey(key)) {
-            groups.merge(key, new Group(line.excerpt(0), line.level(), 1), this::merge);
+            groups.merge(key, new Group(line.message(0), line.level(), 1), this::merge);
         } else {
             ungrouped++;
         }
@@ -65,8 +72,13 @@ final class Warnings {
         return Math.abs(group.line().time().nanos() - focus.nanos());
     }
 
+    /// Warnings of an accused host that end in an identifier.
+    List<Line> identified() {
+        return identified.inOrder();
+    }
+
     /// Warnings that an accused host printed only once, the closest to the focus first.
-    List<Line> rare() {
+    private List<Line> rare() {
         return groups.values().stream()
                 .filter(it -> it.count() == 1 && accused.contains(it.line().host()))
                 .sorted(Comparator.comparingLong(this::distance))
@@ -92,10 +104,7 @@ final class Warnings {
                                         .thenComparing(group -> !rare.contains(group.line()))
                                         .thenComparingLong(this::distance))
                         .limit(SHOWN)
-                        .map(group ->
-                                group.line()
-                                        .withText(LogMessage.of(group.line().text()))
-                                        .withSimilar(group.count() - 1))
+                        .map(group -> group.line().withSimilar(group.count() - 1))
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
         return new Lines(kept, all.size() - kept.size() + ungrouped);

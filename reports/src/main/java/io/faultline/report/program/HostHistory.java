@@ -1,0 +1,75 @@
+package io.faultline.report.program;
+
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.LogLine.Source;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Selects the lines that show how a host reached the state in which it logged a line. They are its
+/// last restart, the first and the last other message since then with an identifier of the same
+/// kind, and the first mention of each identifier in the line.
+final class HostHistory {
+
+    private static final int FOLLOWED = 6;
+
+    private final Line target;
+    private final String identifier;
+    private final String template;
+    private final List<String> followed;
+    private final Set<String> seen = new HashSet<>(); // looked up, never iterated
+    private final List<Line> firsts = new ArrayList<>();
+    private Optional<Line> restart = Optional.empty();
+    private Optional<Line> last = Optional.empty();
+
+    HostHistory(Line target, String identifier) {
+        this.target = target;
+        this.identifier = identifier;
+        template = LogTemplate.of(target.text());
+        followed = Identifiers.like(identifier, target.text()).stream().limit(FOLLOWED).toList();
+    }
+
+    void read(LogLine line) {
+        if (line.entry() >= target.entry() || !line.host().equals(target.host())) {
+            return;
+        }
+        if (line.source() == Source.EVENT && line.text().equals(MergedLog.RESTARTED)) {
+            restart = Optional.of(line.excerpt(0));
+            last = Optional.empty();
+            seen.clear();
+            firsts.clear();
+        } else if (line.source() == Source.OUTPUT
+                && line.text().contains(Identifiers.prefix(identifier))) {
+            add(line.message(0));
+        }
+    }
+
+    private void add(Line line) {
+        var words = Identifiers.like(identifier, line.text());
+        if (words.isEmpty()) {
+            return;
+        }
+        boolean isNew = seen.addAll(words.stream().filter(followed::contains).toList());
+        if (!LogTemplate.of(line.text()).equals(template)) {
+            last = Optional.of(line);
+        } else if (words.contains(identifier)) {
+            isNew |= seen.add(template);
+        }
+        if (isNew || firsts.isEmpty()) {
+            firsts.add(line);
+        }
+    }
+
+    /// The trace index of the last restart, or 0.
+    int start() {
+        return restart.map(Line::entry).orElse(0);
+    }
+
+    Stream<Line> lines() {
+        return Stream.of(restart.stream(), firsts.stream(), last.stream()).flatMap(it -> it);
+    }
+}

@@ -1,0 +1,37 @@
+package io.faultline.report.program;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Finds words in a log message that have both digits and letters, such as `0x100000093` or
+/// `order-15`.
+final class Identifiers {
+
+    private static final String WORD = "(?<=[\\s=])(?=[\\w-]*\\d)(?=[\\w-]*[A-Za-z])[\\w-]{5,}";
+    private static final Pattern ANY = Pattern.compile(WORD);
+    private static final Pattern LAST = Pattern.compile(WORD + "(?=\\.?$)");
+
+    private Identifiers() {}
+
+    /// The identifier with which a message ends.
+    static Optional<String> last(String message) {
+        return LAST.matcher(message).results().map(MatchResult::group).findFirst();
+    }
+
+    /// The identifiers of a message that look like an example: they begin alike, and have about the
+    /// same length.
+    static List<String> like(String example, String message) {
+        return ANY.matcher(message)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> word.startsWith(prefix(example)))
+                .filter(word -> Math.abs(word.length() - example.length()) <= 1)
+                .toList();
+    }
+
+    static String prefix(String identifier) {
+        return identifier.substring(0, 2);
+    }
+}
