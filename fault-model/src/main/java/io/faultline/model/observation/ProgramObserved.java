@@ -88,11 +88,13 @@ public sealed interface ProgramObserved extends OfPart {
     }
 
     @Definition("a program starts the Java agent whose class is `name`")
+    @Sentence(about = TRUTH, value = "starts the Java agent {name}")
     record AgentStarted(String name) implements ProgramObserved {}
 
     @Definition(
             "a program runs the subprocess `command`, which is built in or listed under `commands`;"
                     + " it exits with `code`")
+    @Sentence(about = TRUTH, value = "runs '{command}', which exits with code {code}")
     record SubprocessExited(String command, int code) implements ProgramObserved {}
 
     @Definition("a program tries to run the subprocess `command`, which its host does not have")
@@ -102,6 +104,7 @@ public sealed interface ProgramObserved extends OfPart {
     @Definition(
             "a program loads the JNI library `name`, which runs as real code, or first calls the C"
                     + " function `name`, which is `simulated`")
+    @Sentence(about = TRUTH, value = "uses the native code {name}")
     record NativeCodeUsed(String name, boolean simulated) implements ProgramObserved {}
 
     @Definition("a program starts accepting connections on `port`")

@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.model.Setting;
 import io.faultline.scenario.format.Bare;
 
 import java.time.Instant;
@@ -9,10 +10,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 
 /// What the clocks of all hosts show when a run begins.
-///
-/// @param text an ISO 8601 date, which means midnight UTC, or a date and time with an offset
 @Bare
-public record StartDateSetting(String text) {
+public record StartDateSetting(
+        @Setting("an ISO 8601 date, which means midnight UTC, or a date and time with an offset")
+                String text) {
 
     /// The timestamps of files are stored shifted by the start date, and must stay representable.
     private static final int FIRST_YEAR = 2000;
