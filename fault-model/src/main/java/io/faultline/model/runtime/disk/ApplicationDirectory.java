@@ -20,6 +20,9 @@ final class ApplicationDirectory {
     private static final String LIBRARIES = HOME + "/java";
     private static final Set<String> LIBRARY_NAMES = Set.of("lib", "libs");
 
+    private static final Set<String> SYSTEM_DIRECTORIES =
+            Set.of("/etc", "/home", "/lib", "/opt", "/usr", "/var");
+
     /// A real directory, and the name under which its entries appear.
     private record Mount(String name, String real) {}
 
@@ -44,7 +47,7 @@ final class ApplicationDirectory {
     private void mount(String name, Path directory) {
         var real = Path.of(FileTree.canonical(directory.toString()));
         var home = FileTree.canonical(System.getProperty("user.home"));
-        if (real.getNameCount() > 1
+        if (!SYSTEM_DIRECTORIES.contains(real.toString())
                 && !Path.of(home).startsWith(real)
                 && !Path.of(root).startsWith(real)) {
             mounts.add(new Mount(name, real.toString()));
