@@ -3,6 +3,7 @@ package io.faultline.kernel;
 import java.io.Serial;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -46,22 +47,37 @@ final class CarrierCoroutines implements Coroutines {
     @Override
     public <T> T drive(Supplier<T> driver, Runnable whenSlow) {
         var result = new CompletableFuture<T>();
+        var lastDriver = new CompletableFuture<Thread>();
         driving =
                 () -> {
                     try {
                         result.complete(driver.get());
                     } catch (Replaced e) {
                         pass(this.driver);
+                        return;
                     } catch (Throwable e) {
                         result.completeExceptionally(e);
                     }
+                    lastDriver.complete(Thread.currentThread());
                 };
         begin();
+        awaitEnd(Patience.await(lastDriver, patience, whenSlow));
         return Patience.await(result, patience, whenSlow);
     }
 
+    /// Waits for a thread that has nothing left to do, because its stack and its thread-local
+    /// variables refer to the run. `join` would wait on a monitor, and a JVM for programs does not
+    /// wake the virtual threads of a caller from that.
+    private static void awaitEnd(Thread thread) {
+        while (thread.isAlive()) {
+            Thread.yield();
+        }
+    }
+
     private void begin() {
-        driver = new Thread(null, driving, "simulation", 0, false);
+        // A thread keeps its task, and the JVM keeps the thread for some time after it has ended.
+        var task = new AtomicReference<>(driving);
+        driver = new Thread(null, () -> task.getAndSet(null).run(), "simulation", 0, false);
         driver.setDaemon(true);
         turn = driver;
         driver.start();

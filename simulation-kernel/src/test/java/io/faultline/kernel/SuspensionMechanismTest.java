@@ -197,6 +197,24 @@ class SuspensionMechanismTest {
         return new WeakReference<>(shop);
     }
 
+    /// The JVM itself refers to a thread for some time after it has ended.
+    @Test
+    void theThreadThatCarriedARunHasEndedAndDoesNotKeepIt() {
+        var carriers = new ArrayDeque<Thread>();
+        var run = carriedRun(carriers);
+        assertThat(carriers.element().isAlive()).isFalse();
+        System.gc();
+        assertThat(run.get()).isNull();
+        assertThat(carriers.element().getName()).isEqualTo("simulation");
+    }
+
+    private static WeakReference<Coroutines> carriedRun(Queue<Thread> carriers) {
+        var run = SuspensionMechanism.CARRIERS.coroutines(Duration.ofSeconds(1));
+        Thread carrier = run.drive(Thread::currentThread, () -> {});
+        carriers.add(carrier);
+        return new WeakReference<>(run);
+    }
+
     /// Locks something, and waits if it is told to.
     @Entity
     static class Guard {
