@@ -285,6 +285,26 @@ class EvidenceTest {
                         "db WARN got 0x50001 expected 0x4000e");
     }
 
+    private static String lastRelatedLine(String received) {
+        var trace = new ProgramTrace("db", "leader", "client");
+        for (int i = 1; i <= 3; i++) {
+            trace.print(i, "client", "call %s: add s x%s".formatted(i, i));
+            trace.print(i + 0.5, "client", "call %s returned".formatted(i));
+        }
+        trace.print(10, "leader", "INFO receiving up to " + received);
+        trace.print(11, "leader", "INFO got 0x4000e").print(30, "db", "WARN expected 0x4000e");
+        trace.print(40, "client", "call 4: list s db").print(41, "client", "call 4 returned");
+        return texts(evidence(trace.checked(DURABLE)).related().orElseThrow()).getLast().strip();
+    }
+
+    @Test
+    void aRangeOfLogPositionsIsPointedOutOnlyIfItMatchesTheNumberOfMissingWrites() {
+        assertThat(lastRelatedLine("0x40010"))
+                .startsWith("the range from 0x4000e to 0x40010 has 3 positions");
+        assertThat(lastRelatedLine("0x40011")).startsWith("the range after 0x4000e up to 0x40011");
+        assertThat(lastRelatedLine("0x40012")).isEqualTo("db WARN expected 0x4000e");
+    }
+
     @Test
     void textBeforeALevelIsKeptUnlessItIsATimestampOrInBrackets() {
         var trace = ProgramTrace.duplicate().print(50_000.5, "a", "order 5 failed with ERROR 7");

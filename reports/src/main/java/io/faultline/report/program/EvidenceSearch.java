@@ -180,7 +180,7 @@ final class EvidenceSearch {
                 threads.lines(),
                 new DiscardedWrites(run, mentions, calls).until(time, focus),
                 roles(),
-                related.map(RelatedLines::lines),
+                related.map(it -> it.comparedWith(missing.size()).lines()),
                 related.map(RelatedLines::identifier),
                 shownDump);
     }

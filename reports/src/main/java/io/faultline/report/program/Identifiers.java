@@ -1,5 +1,6 @@
 package io.faultline.report.program;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -12,6 +13,8 @@ final class Identifiers {
     private static final String WORD = "(?<=[\\s=])(?=[\\w-]*\\d)(?=[\\w-]*[A-Za-z])[\\w-]{5,}";
     private static final Pattern ANY = Pattern.compile(WORD);
     private static final Pattern LAST = Pattern.compile(WORD + "(?=\\.?$)");
+
+    private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}+");
 
     private Identifiers() {}
 
@@ -29,6 +32,13 @@ final class Identifiers {
                 .filter(word -> word.startsWith(prefix(example)))
                 .filter(word -> Math.abs(word.length() - example.length()) <= 1)
                 .toList();
+    }
+
+    /// The value of an identifier such as `0x4000e`.
+    static Optional<BigInteger> position(String identifier) {
+        return Optional.of(identifier)
+                .filter(HEXADECIMAL.asMatchPredicate())
+                .map(it -> new BigInteger(it.substring(2), 16));
     }
 
     static String prefix(String identifier) {

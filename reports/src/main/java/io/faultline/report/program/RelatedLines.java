@@ -4,7 +4,9 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.Quantity;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +26,9 @@ import java.util.stream.Stream;
 record RelatedLines(String identifier, Lines lines) {
 
     private static final int ROLES = 3;
+
+    /// Shorter ranges occur by coincidence.
+    private static final int DISTINCTIVE_COUNT = 3;
 
     /// How many lines the other host may have logged while it sent what caused the warning.
     private static final int SENDING_LINES = 3;
@@ -130,5 +135,35 @@ record RelatedLines(String identifier, Lines lines) {
                 .flatMap(it -> it)
                 .forEach(line -> lines.put(line.entry(), line));
         return new RelatedLines(lead.identifier, new Lines(List.copyOf(lines.values()), 0));
+    }
+
+    /// Adds a remark if a range that begins at the identifier is as long as the number of missing
+    /// writes. The identifier is then probably a position in a replicated log.
+    RelatedLines comparedWith(int missing) {
+        var start = Identifiers.position(identifier).filter(_ -> missing >= DISTINCTIVE_COUNT);
+        return lines.lines().stream()
+                .flatMap(line -> Identifiers.like(identifier, line.text()).stream())
+                .flatMap(end -> start.flatMap(from -> range(from, end, missing)).stream())
+                .findFirst()
+                .map(range ->
+                        withRemark(
+                                "the range %s has %s positions, as many as the missing writes"
+                                        .formatted(range, Quantity.count(missing))))
+                .orElse(this);
+    }
+
+    private Optional<String> range(BigInteger from, String end, int length) {
+        var distance = Identifiers.position(end).map(to -> to.subtract(from));
+        if (distance.equals(Optional.of(BigInteger.valueOf(length)))) {
+            return Optional.of("after %s up to %s".formatted(identifier, end));
+        }
+        return distance.filter(BigInteger.valueOf(length - 1L)::equals)
+                .map(_ -> "from %s to %s".formatted(identifier, end));
+    }
+
+    private RelatedLines withRemark(String remark) {
+        var all = new ArrayList<>(lines.lines());
+        all.add(new Line(all.getLast().entry(), all.getLast().time(), "", remark));
+        return new RelatedLines(identifier, new Lines(List.copyOf(all), 0));
     }
 }
