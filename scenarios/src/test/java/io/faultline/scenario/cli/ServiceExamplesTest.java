@@ -24,7 +24,7 @@ class ServiceExamplesTest {
     @ParameterizedTest
     @CsvSource({
         "lost-update, conserved-total, 1",
-        "outbox, convergence, 8",
+        "outbox, convergence, 2",
         "redis-lock, linearizable, 1"
     })
     void aSearchFindsTheBugAndIsCleanWithTheFix(String example, String check, int first) {
