@@ -1,0 +1,93 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// The disk model raises no false alarm: Lucene and Derby keep every acknowledged commit through
+/// power failures, unless their syncing is turned off.
+@Tag("slow")
+@Tag("systems")
+class StorageEnginesTest {
+
+    /// What a store has reported in one run.
+    private static final class Commits {
+        private final List<String> damage = new ArrayList<>();
+        private int acknowledged;
+        private int attempted;
+        private boolean isCommitting;
+        private int cutsDuringCommits;
+        private int recoveries;
+
+        void printed(String line) {
+            var words = line.split(" ");
+            switch (words[0]) {
+                case "committing" -> attempted = Integer.parseInt(words[1]);
+                case "committed" -> acknowledged = Integer.parseInt(words[1]);
+                case "found" -> found(Integer.parseInt(words[1]));
+                default -> {
+                    return;
+                }
+            }
+            isCommitting = words[0].equals("committing");
+        }
+
+        private void found(int count) {
+            recoveries++;
+            if (count < acknowledged || count > attempted) {
+                damage.add("found %s after %s commits".formatted(count, acknowledged));
+            }
+        }
+
+        void crashed() {
+            cutsDuringCommits += isCommitting ? 1 : 0;
+            isCommitting = false;
+        }
+    }
+
+    private static Commits run(String store, Map<String, String> parameters) {
+        var file = Path.of("src/test/resources/power-cuts", store, store + ".yaml");
+        var run = Run.of(new ScenarioParser(Judge.VOCABULARY).parse(file, parameters), "", "");
+        var commits = new Commits();
+        for (var entry : run.result().trace().stream().toList()) {
+            switch (entry.what()) {
+                case Printed printed -> commits.printed(printed.line());
+                case NodeCrashed _ -> commits.crashed();
+                case UncaughtException failure -> commits.damage.add(failure.toString());
+                default -> {}
+            }
+        }
+        return commits;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lucene", "derby"})
+    void noAcknowledgedCommitIsLostIn300PowerFailures(String store) {
+        var commits = run(store, Map.of());
+
+        assertThat(commits.damage).isEmpty();
+        assertThat(commits.cutsDuringCommits).isGreaterThanOrEqualTo(300);
+        assertThat(commits.recoveries).isGreaterThan(commits.cutsDuringCommits);
+        assertThat(commits.acknowledged).isGreaterThan(300);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lucene", "derby"})
+    void withoutSyncingTheStoreIsDamaged(String store) {
+        var commits = run(store, Map.of("sync", "false", "cuts", "5"));
+
+        assertThat(commits.acknowledged).isPositive();
+        assertThat(commits.damage).isNotEmpty();
+    }
+}
