@@ -17,3 +17,4 @@ faults:
     crash: { nodes: [shop] }
 expect:
   always: [no-acknowledged-write-lost]
+  observed: [{ by: shop, printed: { line: /File corrupted/ }, count: 0 }]
