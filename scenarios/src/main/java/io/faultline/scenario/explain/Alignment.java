@@ -3,6 +3,7 @@ package io.faultline.scenario.explain;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultSkipped;
@@ -134,6 +135,12 @@ public record Alignment(
             }
             var counterpart = without.get(other++);
             if (!Mark.of(entry).equals(Mark.of(counterpart))) {
+                if (entry.what() instanceof FileCallStalled
+                        || counterpart.what() instanceof FileCallStalled) {
+                    return beginning(fault, with)
+                            .filter(entry.time()::isBefore)
+                            .or(() -> Optional.of(entry.time()));
+                }
                 return Optional.of(
                         entry.time().isBefore(counterpart.time())
                                 ? entry.time()
@@ -141,6 +148,15 @@ public record Alignment(
             }
         }
         return other < without.size() ? Optional.of(without.get(other).time()) : Optional.empty();
+    }
+
+    /// A planned kill or crash may stall a file call before its time, which counts as its
+    /// beginning.
+    private static Optional<SimTime> beginning(int fault, Trace with) {
+        return with.stream()
+                .filter(it -> isOf(fault, it.what()))
+                .map(Trace.Entry::time)
+                .findFirst();
     }
 
     /// The share of the independent observations that recur; 1 if there are none.

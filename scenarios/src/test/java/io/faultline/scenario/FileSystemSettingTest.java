@@ -1,0 +1,49 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// `programs.fileSystem` chooses the guarantees of the disks.
+@Tag("slow")
+@Tag("programs")
+class FileSystemSettingTest {
+
+    @TempDir Path directory;
+
+    /// Syncs a new file, but not its directory.
+    static class Creator {
+        public static void main(String[] args) throws IOException {
+            System.out.println(Files.deleteIfExists(Path.of("file")) ? "kept" : "missing");
+            try (var file = new FileOutputStream("file")) {
+                file.getFD().sync();
+            }
+        }
+    }
+
+    private List<String> afterCrashes(String setting) throws IOException {
+        var programs =
+                """
+                  %s
+                  host: { main: %s }
+                faults: [{ every: 100ms, for: 10ms, crash: { nodes: [host] } }]
+                """
+                        .formatted(setting, Creator.class.getName());
+        var printed = LaunchedPrograms.printed(LaunchedPrograms.run(directory, programs), "host");
+        return printed.subList(1, printed.size());
+    }
+
+    @Test
+    void onlyPosixLosesTheNameOfASyncedFile() throws IOException {
+        assertThat(afterCrashes("")).containsOnly("kept");
+        assertThat(afterCrashes("fileSystem: posix")).contains("missing");
+    }
+}
