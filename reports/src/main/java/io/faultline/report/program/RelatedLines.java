@@ -147,7 +147,7 @@ record RelatedLines(String identifier, Lines lines) {
                 .findFirst()
                 .map(range ->
                         withRemark(
-                                "the range %s has %s positions, as many as the missing writes"
+                                "note: the range %s has %s positions, as many as the missing writes"
                                         .formatted(range, Quantity.count(missing))))
                 .orElse(this);
     }
