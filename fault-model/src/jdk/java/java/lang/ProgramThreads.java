@@ -168,7 +168,10 @@ public final class ProgramThreads {
                                         + " thread, in "
                                         + initialiser.get())
                         + ", at "
-                        + StuckThreads.line(thread);
+                        + StuckThreads.line(thread)
+                        + (initialiser.isEmpty()
+                                ? "; give that call less work"
+                                : "; use that class once before starting other threads");
     }
 
     /// A virtual thread waits that cannot leave the thread that carries it.

@@ -301,7 +301,8 @@ class EvidenceTest {
     void aRangeOfLogPositionsIsPointedOutOnlyIfItMatchesTheNumberOfMissingWrites() {
         assertThat(lastRelatedLine("0x40010"))
                 .startsWith("note: the range from 0x4000e to 0x40010 has 3 positions");
-        assertThat(lastRelatedLine("0x40011")).startsWith("note: the range after 0x4000e up to 0x40011");
+        assertThat(lastRelatedLine("0x40011"))
+                .startsWith("note: the range after 0x4000e up to 0x40011");
         assertThat(lastRelatedLine("0x40012")).isEqualTo("db WARN expected 0x4000e");
     }
 
