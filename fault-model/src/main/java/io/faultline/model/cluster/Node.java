@@ -284,6 +284,8 @@ public class Node implements Host {
         stated.remove(takesEffect);
         if (!leaves.remove(takesEffect)) {
             this.crashOver(takesEffect);
+        } else if (leaves.isEmpty()) {
+            residents.forEach(Resident::nodeStopCancelled);
         }
     }
 

@@ -27,6 +27,9 @@ public interface Resident extends Hosted {
     /// it are [at rest][#isAtRest].
     default void nodeIsToStop() {}
 
+    /// Called when a graceful stop ends before the node has stopped.
+    default void nodeStopCancelled() {}
+
     /// Whether nothing is left to do before the node can stop.
     default boolean isAtRest() {
         return true;

@@ -43,6 +43,10 @@ class JavaProcess extends Guest implements Upgradable {
     private int starts;
     private Set<String> stuck = Set.of();
     private boolean hangs;
+
+    /// Whether it got `SIGTERM` and has not been restarted yet.
+    private boolean isTerminated;
+
     private boolean hasListened;
 
     JavaProcess(String name, World world, ProcessSpec command) {
@@ -168,9 +172,11 @@ class JavaProcess extends Guest implements Upgradable {
         Kronos.observe(new ProgramExited(code));
         if (host().isLeaving()) {
             host().stopOnceDone(host().incarnation());
-            return;
+        } else if (isTerminated) {
+            nodeStopCancelled();
+        } else {
+            command.restartAfter().ifPresent(time -> startIn(time.toNanos()));
         }
-        command.restartAfter().ifPresent(time -> startIn(time.toNanos()));
     }
 
     private void main(ProgramLoader loader, ProcessLaunch launch) {
@@ -190,7 +196,18 @@ class JavaProcess extends Guest implements Upgradable {
     @NonEvent
     public void nodeIsToStop() {
         if (!isAtRest()) {
+            isTerminated = true;
             jvm.terminate();
+        }
+    }
+
+    /// `SIGTERM` cannot be taken back, so the program restarts as soon as it has exited.
+    @Override
+    @NonEvent
+    public void nodeStopCancelled() {
+        if (isTerminated && isAtRest()) {
+            isTerminated = false;
+            startIn(0);
         }
     }
 
@@ -203,6 +220,7 @@ class JavaProcess extends Guest implements Upgradable {
     @Override
     @NonEvent
     public void nodeCrashed() {
+        isTerminated = false;
         hasListened |= !network.listening().isEmpty();
         if (!host().hasPower()) {
             network.powerOff(); // Before sockets are closed, since no message says so.

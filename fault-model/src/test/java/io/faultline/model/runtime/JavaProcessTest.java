@@ -16,9 +16,11 @@ import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.GracefulStop;
 import io.faultline.model.fault.Pause;
 import io.faultline.model.fault.Selector;
+import io.faultline.model.fault.SlowNode;
 import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +112,28 @@ class JavaProcessTest {
         assertThat(run.lines(List.of(Printed.class, ProgramExited.class, NodeStopped.class)))
                 .containsExactly(
                         "2250 tidy", "2250 ProgramExited[code=143]", "2250 NodeStopped[node=n1]");
+    }
+
+    @Test
+    void aProgramRestartsIfAGracefulStopEndsBeforeItHasExited() {
+        var run = run(Tidy.class).during(2000, 2100, new GracefulStop(HERE)).until(5000);
+        assertThat(run.lines(List.of(ProgramStarted.class, ProgramExited.class)))
+                .containsExactly(
+                        "0 ProgramStarted[start=1]",
+                        "2250 ProgramExited[code=143]",
+                        "2250 ProgramStarted[start=2]");
+    }
+
+    @Test
+    void aProgramRestartsIfItsSlowHostDoesNotStopBeforeTheGracefulStopEnds() {
+        for (int end = 2050; end < 3000; end += 50) {
+            var run =
+                    run(Tidy.class)
+                            .during(1000, 4000, new SlowNode(HERE, 1, Duration.ofMillis(100)))
+                            .during(2000, end, new GracefulStop(HERE))
+                            .until(6000);
+            assertThat(run.trace().all(ProgramStarted.class)).as("until %d ms", end).hasSize(2);
+        }
     }
 
     static class Watch {
