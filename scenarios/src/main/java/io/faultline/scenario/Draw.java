@@ -28,6 +28,7 @@ import io.faultline.model.fault.RegionSplit;
 import io.faultline.model.fault.Restart;
 import io.faultline.model.fault.Role;
 import io.faultline.model.fault.Selector;
+import io.faultline.model.fault.SlowNode;
 import io.faultline.model.fault.Swizzle;
 import io.faultline.model.fault.ZoneSplit;
 import io.faultline.model.leadership.Fixed;
@@ -60,6 +61,10 @@ import java.util.function.Function;
 final class Draw {
 
     private static final int TRIES = 200;
+
+    /// A program pays a slow node's overhead whenever a thread wakes up. With a model's overhead,
+    /// the backlog of a server with many threads would outlast the run.
+    private static final int WAKE_UPS_PER_MESSAGE = 1_000;
 
     /// Components whose type says too little, by record and name.
     private static final Map<String, Function<Draw, Object>> HINTS =
@@ -168,6 +173,12 @@ final class Draw {
             return Selector.of(nodes());
         }
         boolean given = absent.isEmpty() || random.nextBoolean(0.5);
+        if (given
+                && programs.isPresent()
+                && owner == SlowNode.class
+                && component.name().equals("overhead")) {
+            return length().dividedBy(WAKE_UPS_PER_MESSAGE);
+        }
         return given ? value(component.type(), component.name()) : absent.get();
     }
 

@@ -6,6 +6,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.MessageDelay;
 import io.faultline.model.fault.PartialSplit;
+import io.faultline.model.fault.SlowNode;
 import io.faultline.scenario.format.Span;
 
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,16 @@ class ProgramSwarmTest {
                 .contains("host1", "host4")
                 .doesNotContain("coordinator", "reader", "mode:", "role:")
                 .doesNotContainPattern("messages=\\[[^]]");
+    }
+
+    @Test
+    void theBacklogOfAHundredThreadsOnASlowNodeClearsWithinSeconds() {
+        assertThat(
+                        faults(SYSTEM, Map.of()).stream()
+                                .filter(SlowNode.class::isInstance)
+                                .map(it -> ((SlowNode) it).overhead().multipliedBy(100)))
+                .isNotEmpty()
+                .allMatch(backlog -> backlog.compareTo(Duration.ofSeconds(3)) < 0);
     }
 
     @Test
