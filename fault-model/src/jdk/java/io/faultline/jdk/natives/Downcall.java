@@ -64,13 +64,20 @@ public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
                 Arrays.stream(values, capturesErrno ? 2 : 1, values.length)
                         .mapToLong(Downcall::number)
                         .toArray();
-        long result =
-                process.call(
-                        Libc.names().get((int) index), Arrays.copyOf(given, Upcalls.ARGUMENTS));
+        var name = Libc.names().get((int) index);
+        long found = process.call(name, Arrays.copyOf(given, Upcalls.ARGUMENTS));
+        long result = "dlsym".equals(name) && found != 0 ? callable(given[1]) : found;
         if (capturesErrno) {
             MemorySegment.copy(process.errno(), 0, (MemorySegment) values[1], 0, Integer.BYTES);
         }
         return function.returnLayout().map(layout -> value(layout, result)).orElse(null);
+    }
+
+    /// `dlsym` returns a stub for native callers; a Java caller needs the made-up address.
+    private static long callable(long symbol) {
+        return find(NativeHeap.at(symbol, Integer.MAX_VALUE).getString(0))
+                .map(MemorySegment::address)
+                .orElse(0L);
     }
 
     private static long number(Object value) {
