@@ -98,6 +98,23 @@ class LibcTest {
         }
     }
 
+    @SuppressWarnings("restricted")
+    static class Resolves extends C {
+        public static void main(String[] args) throws Throwable {
+            var function = MemorySegment.ofAddress(call("dlsym", 0, "getpagesize"));
+            var handle =
+                    Linker.nativeLinker().downcallHandle(function, FunctionDescriptor.of(JAVA_INT));
+            say((int) handle.invokeExact());
+            say(call("dlsym", 0, "fork"));
+        }
+    }
+
+    /// Netty 4.2.20 finds `malloc` this way.
+    @Test
+    void aFunctionThatDlsymFindsCanBeCalled() throws IOException {
+        assertThat(printed(Resolves.class)).containsExactly("4096", "0");
+    }
+
     static class Allocates extends C {
         public static void main(String[] args) throws Throwable {
             long used = call("malloc", 100);
