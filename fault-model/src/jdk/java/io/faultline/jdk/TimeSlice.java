@@ -42,7 +42,7 @@ public final class TimeSlice {
         return begun;
     }
 
-    /// A loop of a program begins anew.
+    /// Called at each backward branch of a program.
     public static void point() {
         if (--left < 0) {
             end();

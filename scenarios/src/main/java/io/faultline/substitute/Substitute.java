@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 public enum Substitute {
     POSTGRES("PostgreSQL", "H2"),
     REDIS("Redis", "jedis-mock"),
-    /// Runs inside a program instead of on a host of its own.
+    /// Runs inside a program instead of on a separate host.
     ROCKSDB("RocksDB", "the simulated disk");
 
     private final String original;

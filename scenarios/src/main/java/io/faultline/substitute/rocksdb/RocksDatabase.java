@@ -227,7 +227,7 @@ final class RocksDatabase {
         }
     }
 
-    /// Runs a flush on a thread of its own, so that it is not durable when the caller continues.
+    /// Runs a flush on a background thread, so that it is not durable when the caller continues.
     void inBackground(Runnable flush) {
         Thread.ofPlatform().daemon().name("rocksdb:high").start(() -> runUnlessClosed(flush));
     }

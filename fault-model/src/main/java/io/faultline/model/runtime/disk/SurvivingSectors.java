@@ -77,7 +77,7 @@ sealed interface SurvivingSectors {
         }
     }
 
-    /// Each page, and the length, was written back at a time of its own.
+    /// Each page, and the length, was written back independently.
     ///
     /// @param pages looked up by number, never iterated
     record AnyOrder(Map<Long, Page> pages, InOrder length) implements SurvivingSectors {
