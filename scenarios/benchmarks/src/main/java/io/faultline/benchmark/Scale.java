@@ -29,6 +29,7 @@ public final class Scale {
             java -jar benchmarks.jar seeds              compare a search with the same number of bare events
             java -jar benchmarks.jar start SCRIPT       time whole processes started by that faultline script
             java -jar benchmarks.jar warm               repeat a run, including its HTML report, in one JVM
+            java -jar benchmarks.jar defects [NAME...]  measure how quickly search finds known defects
             """;
 
     private static final double MILLIS_PER_SECOND = 1_000;
@@ -62,6 +63,9 @@ public final class Scale {
         if (arguments.size() == 2 && arguments.getFirst().equals("start")) {
             Start.measure(Path.of(arguments.getLast()));
             return;
+        }
+        if (!arguments.isEmpty() && arguments.getFirst().equals("defects")) {
+            System.exit(Defects.run(arguments.subList(1, arguments.size())));
         }
         boolean quick = arguments.remove("--quick");
         if (arguments.size() != 1 || !Files.isDirectory(Path.of(arguments.getFirst()))) {

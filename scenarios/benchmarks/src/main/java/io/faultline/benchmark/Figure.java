@@ -1,0 +1,35 @@
+package io.faultline.benchmark;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/// A measured value, or a lower bound for it.
+record Figure(double value, boolean isBound) {
+
+    /// The median cost of an odd number of ranges. Skipped ranges count as lower bounds of zero.
+    static Figure median(List<Trial> trials, int ranges, ToDoubleFunction<Trial> cost) {
+        var middle =
+                trials.stream()
+                        .sorted(Comparator.comparingDouble(cost).reversed())
+                        .toList()
+                        .get(ranges / 2);
+        double median = cost.applyAsDouble(middle);
+        long known =
+                trials.stream()
+                        .filter(it -> it.found() && cost.applyAsDouble(it) <= median)
+                        .count();
+        return new Figure(median, known <= ranges / 2);
+    }
+
+    static Figure geometricMean(List<Figure> figures) {
+        double mean =
+                figures.stream().mapToDouble(it -> Math.log(it.value())).average().orElseThrow();
+        return new Figure(Math.exp(mean), figures.stream().anyMatch(Figure::isBound));
+    }
+
+    String format(String pattern) {
+        return (isBound ? ">" : "") + String.format(Locale.ROOT, pattern, value);
+    }
+}

@@ -1,0 +1,70 @@
+package io.faultline.benchmark;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// A finished command, with the CPU time of its process and all descendants.
+///
+/// The times are sampled, because the kernel credits a process only with the children that it has
+/// waited for, and worker JVMs end after their parent. Each process may thus lack its last 100 ms.
+///
+/// @param wasStopped whether it reached its limit
+/// @param output its standard output and error
+record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, String output) {
+
+    private static final long SAMPLE_MILLIS = 100;
+
+    /// How long a stopped command has to remove its temporary files.
+    private static final long GRACE_MILLIS = 500;
+
+    /// Runs a command to its end, or until it has used the given CPU time.
+    ///
+    /// @param log the file that receives its output
+    static MeteredProcess run(List<String> command, double limitSeconds, Path log)
+            throws IOException, InterruptedException {
+        var process =
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        var times = new HashMap<ProcessHandle, Duration>();
+        double seconds = 0;
+        try {
+            while (seconds < limitSeconds
+                    && !process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+                seconds = sample(process, times);
+            }
+        } finally {
+            stop(process);
+        }
+        return new MeteredProcess(
+                process.waitFor(), seconds, seconds >= limitSeconds, Files.readString(log));
+    }
+
+    private static double sample(Process process, Map<ProcessHandle, Duration> times) {
+        for (var member : family(process)) {
+            member.info().totalCpuDuration().ifPresent(time -> times.put(member, time));
+        }
+        return times.values().stream().mapToLong(Duration::toNanos).sum() / 1e9;
+    }
+
+    private static void stop(Process process) throws InterruptedException {
+        if (process.isAlive()) {
+            var family = family(process);
+            process.destroy();
+            process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            family.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private static List<ProcessHandle> family(Process process) {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    }
+}
