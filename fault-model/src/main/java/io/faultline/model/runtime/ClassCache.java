@@ -43,7 +43,8 @@ final class ClassCache {
     private static final Map<String, ClassCache> ALL = new ConcurrentHashMap<>();
 
     private final URLClassLoader files;
-    private final CallRedirector redirect;
+    private final Supplier<CallRedirector> redirector;
+    private final TransformedClasses stored;
     private final AssertionRules assertions;
     private final boolean keepsOriginals;
     private final UnaryOperator<URL> seen;
@@ -55,6 +56,9 @@ final class ClassCache {
 
     /// Classes that programs load by loaders of their own, before and after they were changed.
     private final Map<ByteBuffer, byte[]> others = new ConcurrentHashMap<>();
+
+    /// Created for the first class that is not [#stored].
+    private CallRedirector redirect;
 
     /// A class that can run in virtual time.
     ///
@@ -69,14 +73,16 @@ final class ClassCache {
 
     private ClassCache(
             URL[] places,
-            CallRedirector redirect,
+            String key,
+            Supplier<CallRedirector> redirector,
             AssertionRules assertions,
             boolean keepsOriginals,
             UnaryOperator<URL> seen) {
         this.assertions = assertions;
         this.keepsOriginals = keepsOriginals;
         this.files = new URLClassLoader(places, null);
-        this.redirect = redirect;
+        this.redirector = redirector;
+        this.stored = outside(() -> TransformedClasses.of(key));
         this.seen = seen;
         Stream.of(places).forEach(this::use);
     }
@@ -92,7 +98,7 @@ final class ClassCache {
                 : Optional.empty();
     }
 
-    /// @param kind who loads them
+    /// @param kind who loads them; different for each variant of the transformation
     /// @param redirect how they are changed for it
     /// @param assertions which of their `assert` statements are executed
     /// @param keepsOriginals whether [#find] returns classes unchanged, for agents to transform
@@ -107,11 +113,11 @@ final class ClassCache {
             UnaryOperator<URL> seen) {
         return ALL.compute(
                 Arrays.toString(places) + kind + assertions + keepsOriginals,
-                (_, known) ->
+                (key, known) ->
                         known != null && known.jars.stream().allMatch(FileVersion::isCurrent)
                                 ? known
                                 : new ClassCache(
-                                        places, redirect.get(), assertions, keepsOriginals, seen));
+                                        places, key, redirect, assertions, keepsOriginals, seen));
     }
 
     /// The calling program stands still meanwhile, and none of this is a part of it.
@@ -181,6 +187,14 @@ final class ClassCache {
     }
 
     private byte[] change(byte[] original) {
+        return stored.get(original, this::transform);
+    }
+
+    /// The result is stored on disk, so it may depend only on the class and the arguments of [#of].
+    private byte[] transform(byte[] original) {
+        if (redirect == null) {
+            redirect = redirector.get();
+        }
         var bound = RocksDbNatives.replacedIn(original);
         var type = assertions.enablesAny() ? AssertStatements.enabledIn(bound, assertions) : bound;
         return redirect.apply(withJumpTargets(ClassFile.of().parse(type)), Replacements.PROGRAMS)

@@ -10,12 +10,15 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.CacheEntry;
+import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.Job;
 import io.faultline.scenario.worker.WorkerPool;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,8 @@ final class ForkedRunner implements Runner {
 
     private static final long MIN_TIMEOUT_SECONDS = 60;
     private static final long MAX_TIMEOUT_SECONDS = 600;
+
+    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
 
     /// Started when the first program runs.
     private static WorkerPool all;
@@ -102,8 +107,10 @@ final class ForkedRunner implements Runner {
                             .formatted(system));
         }
         try {
-            var patches = CacheEntry.of("jdk", PatchedJdk.key()).get(PatchedJdk::make);
+            var jdk = PatchedJdk.key();
+            var patches = CacheEntry.of("jdk", jdk).get(PatchedJdk::make);
             var options = new ArrayList<>(PatchedJdk.optionsFor(patches.toAbsolutePath()));
+            options.add(TransformedClassFiles.option(jdk));
             options.add("-Xmx" + Runtime.getRuntime().maxMemory());
             options.add("-XX:+UseSerialGC");
             // Each start of a program has classes of its own, which rarely live long enough for
@@ -113,6 +120,12 @@ final class ForkedRunner implements Runner {
             // there should be much of them.
             options.add("-XX:MetaspaceSize=256m");
             options.add("-XX:ReservedCodeCacheSize=256m");
+            // Loading classes is dominated by cache and TLB misses in the JVM's own tables.
+            options.add("-XX:+UnlockExperimentalVMOptions");
+            options.add("-XX:SymbolTableSize=262144");
+            if (Files.isDirectory(HUGE_PAGES)) {
+                options.add("-XX:+UseTransparentHugePages");
+            }
             options.add("-Xlog:disable");
             options.add("-Xlog:all=error:stderr");
             options.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));

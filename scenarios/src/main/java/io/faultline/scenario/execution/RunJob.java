@@ -5,6 +5,7 @@ import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
 import io.faultline.model.runtime.NativeCodeObserver;
+import io.faultline.model.runtime.TransformedClasses;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
@@ -72,6 +73,7 @@ record RunJob(
         // Or else a program may still be at work, and this JVM is given up.
         if (remains.failure().isEmpty() && remains.memory().isEmpty()) {
             GuestJvm.endAll();
+            TransformedClasses.saveAll();
         }
         return remains;
     }

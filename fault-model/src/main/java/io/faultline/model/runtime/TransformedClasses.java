@@ -1,0 +1,197 @@
+package io.faultline.model.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+/// The results of one transformation of classes, kept in a file so that later JVMs need not repeat
+/// it. A result is found by the content of the original class.
+///
+/// The file is replaced atomically and ends with a checksum. One that is damaged or cannot be
+/// written only costs time.
+public final class TransformedClasses {
+
+    /// The directory and the prefix of the file names; without it, nothing is stored.
+    private static final String PROPERTY = "faultline.transformed";
+
+    /// The limit on the size of the directory.
+    private static final long MAX_BYTES = 512L << 20;
+
+    /// A file is rewritten once this fraction of its classes is new, because some programs generate
+    /// a few different ones in every run.
+    private static final int NEW_ONE_IN = 32;
+
+    /// How much a file may hold of classes that its last writer did not use.
+    private static final long MAX_UNUSED_BYTES = 32L << 20;
+
+    private static final Map<String, TransformedClasses> OPEN = new HashMap<>();
+
+    private final File file;
+    private final Map<Long, byte[]> unused = new HashMap<>();
+    private final Map<Long, byte[]> used = new HashMap<>();
+    private int unsaved;
+
+    /// @param file null to store nothing
+    TransformedClasses(File file) {
+        this.file = file;
+        if (file != null) {
+            load();
+        }
+    }
+
+    /// The JVM option that has transformed classes stored in a directory.
+    ///
+    /// @param build identifies the JDK and the code that transforms classes
+    public static String option(Path directory, String build) {
+        return "-D" + PROPERTY + "=" + directory.resolve(build);
+    }
+
+    /// @param variant everything that the results depend on besides the original and the build
+    static synchronized TransformedClasses of(String variant) {
+        var known = OPEN.get(variant);
+        if (known == null) {
+            var prefix = System.getProperty(PROPERTY);
+            var name = Long.toHexString(checksum(variant.getBytes(UTF_8)));
+            known = new TransformedClasses(prefix == null ? null : new File(prefix + "-" + name));
+            OPEN.put(variant, known);
+        }
+        return known;
+    }
+
+    /// Stores what this JVM has transformed. No program may be running.
+    public static synchronized void saveAll() {
+        OPEN.values().forEach(TransformedClasses::save);
+    }
+
+    /// The stored result for a class, or else that of the transformation.
+    synchronized byte[] get(byte[] original, UnaryOperator<byte[]> transformation) {
+        if (file == null) {
+            return transformation.apply(original);
+        }
+        Long key = checksum(original);
+        var result = used.containsKey(key) ? used.get(key) : unused.remove(key);
+        if (result == null) {
+            result = transformation.apply(original);
+            unsaved++;
+        }
+        used.put(key, result);
+        return result;
+    }
+
+    /// Two CRCs with different polynomials. A message digest would initialise the security
+    /// providers, and is slow in a new JVM.
+    private static long checksum(byte[] bytes) {
+        var high = new CRC32();
+        var low = new CRC32C();
+        high.update(bytes);
+        low.update(bytes);
+        return high.getValue() << Integer.SIZE | low.getValue();
+    }
+
+    private void load() {
+        byte[] bytes;
+        try (var in = new FileInputStream(file)) {
+            bytes = in.readAllBytes();
+        } catch (IOException _) {
+            return;
+        }
+        int end = bytes.length - Long.BYTES;
+        if (end <= 0) {
+            return;
+        }
+        var content = ByteBuffer.wrap(bytes);
+        var checksum = new CRC32();
+        checksum.update(bytes, 0, end);
+        if (checksum.getValue() != content.getLong(end)) {
+            return;
+        }
+        while (content.position() < end) {
+            long key = content.getLong();
+            var type = new byte[content.getInt()];
+            content.get(type);
+            unused.put(key, type);
+        }
+        file.setLastModified(System.currentTimeMillis());
+    }
+
+    synchronized void save() {
+        if (unsaved * NEW_ONE_IN <= used.size()) {
+            return;
+        }
+        unsaved = 0;
+        if (unused.values().stream().mapToLong(type -> type.length).sum() > MAX_UNUSED_BYTES) {
+            unused.clear();
+        }
+        var directory = file.getParentFile();
+        directory.mkdirs();
+        try {
+            var draft = newDraft();
+            try {
+                write(draft);
+                draft.renameTo(file);
+            } finally {
+                draft.delete();
+            }
+        } catch (IOException _) {
+            // The next JVM transforms the classes again.
+        }
+        evict(directory, MAX_BYTES);
+    }
+
+    /// `createTempFile` would initialise the security providers.
+    private File newDraft() throws IOException {
+        var draft = new File(file + "." + System.nanoTime());
+        return draft.createNewFile() ? draft : newDraft();
+    }
+
+    private void write(File draft) throws IOException {
+        var checksum = new CRC32();
+        try (var stream = new FileOutputStream(draft)) {
+            var out =
+                    new DataOutputStream(
+                            new CheckedOutputStream(new BufferedOutputStream(stream), checksum));
+            for (var classes : List.of(used, unused)) {
+                for (var type : classes.entrySet()) {
+                    out.writeLong(type.getKey());
+                    out.writeInt(type.getValue().length);
+                    out.write(type.getValue());
+                }
+            }
+            out.writeLong(checksum.getValue());
+            out.flush();
+        }
+    }
+
+    /// Deletes the least recently used files beyond a total size, including abandoned drafts.
+    static void evict(File directory, long maxBytes) {
+        var files = directory.listFiles();
+        var versions = new ArrayList<FileVersion>();
+        for (var each : files == null ? new File[0] : files) {
+            versions.add(FileVersion.of(each));
+        }
+        versions.sort(Comparator.comparingLong(FileVersion::written).reversed());
+        long total = 0;
+        for (var version : versions) {
+            total += version.size();
+            if (total > maxBytes) {
+                version.file().delete();
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.runtime.TransformedClasses;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/// Where the worker JVMs of this build keep their [TransformedClasses].
+public final class TransformedClassFiles {
+
+    private static String code;
+
+    private TransformedClassFiles() {}
+
+    /// The option for a worker JVM.
+    ///
+    /// @param jdk identifies the patched JDK
+    public static synchronized String option(String jdk) throws IOException {
+        if (code == null) {
+            code = checksumOfModule();
+        }
+        return TransformedClasses.option(
+                UserCache.folder().resolve("transformed").toAbsolutePath(), jdk + "-" + code);
+    }
+
+    /// Covers the whole jar or directory that contains the transforming code.
+    private static String checksumOfModule() throws IOException {
+        var source = TransformedClasses.class.getProtectionDomain().getCodeSource();
+        try {
+            var checksum = new CRC32C();
+            for (var file :
+                    ClassPath.files(Path.of(source.getLocation().toURI()).toRealPath()).stream()
+                            .sorted()
+                            .toList()) {
+                checksum.update(Files.readAllBytes(file));
+            }
+            return Long.toHexString(checksum.getValue());
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
+    }
+}
