@@ -127,6 +127,14 @@ class InstalledTest {
     }
 
     @Test
+    void aSearchOfProgramsDoesWithoutTheSecondCompiler() throws Exception {
+        var scenario = Files.writeString(folder.resolve("service.yaml"), "programs:\n");
+
+        assertThat(javaArguments("search", scenario.toString()))
+                .contains("-XX:TieredStopAtLevel=1");
+    }
+
+    @Test
     void onlyCampaignsHaveTheSecondCompilerDoLess() throws Exception {
         var smallerPieces = "-XX:FreqInlineSize=100";
         var example = home.resolve("example.yaml").toString();

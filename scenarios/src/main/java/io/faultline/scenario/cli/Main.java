@@ -105,7 +105,8 @@ public final class Main implements Runnable {
         home().ifPresent(home -> System.setProperty(Launcher.HOME, home.toString()));
         int code = StartCache.isRehearsal() ? StartCache.rehearse() : run(out, err, arguments);
         out.flush();
-        if (isRun && !StartCache.isRehearsal()) {
+        boolean isSearch = arguments.length > 0 && arguments[0].equals("search");
+        if ((isRun || isSearch) && !StartCache.isRehearsal()) {
             StartCache.ours().ifPresent(StartCache::renew);
         }
         System.exit(out.checkError() ? Exit.OUTPUT : code);

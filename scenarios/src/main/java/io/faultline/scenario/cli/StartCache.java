@@ -17,9 +17,9 @@ import java.util.Optional;
 /// The file that makes later starts faster: the JVM stores the classes that a run needs in it,
 /// loaded and linked.
 ///
-/// Another process makes it, after the first run, so that no run waits for it. The script that
-/// starts this program names the file after the build and hands it to the JVM, which ignores a file
-/// that was made by another JVM.
+/// Another process makes it, after the first run or search, so that no run waits for it. The script
+/// that starts this program names the file after the build and hands it to the JVM, which ignores a
+/// file that was made by another JVM.
 ///
 /// @param file the cache itself
 /// @param jar this program
@@ -28,6 +28,19 @@ record StartCache(Path file, Path jar) {
     private static final String FILE = "faultline.cache";
     private static final String REHEARSAL = "faultline.rehearsal";
     private static final String SCENARIO = "three-regions";
+
+    /// Only checked, so that the rehearsal needs no worker JVM.
+    private static final String PROGRAMS =
+            """
+            apiVersion: faultline/v2
+            name: programs
+            programs: { server: { main: %s, files: { id: 1 } } }
+            roles: { leader: { listensOn: 80 } }
+            phases: { chaos: 1s }
+            swarm: { faults: 1 }
+            expect: { always: [no-acknowledged-write-lost] }
+            """
+                    .formatted(Main.class.getName());
 
     /// The one that this program is to have, if it is to have one. On a build server it would not
     /// be there the next time.
@@ -44,7 +57,8 @@ record StartCache(Path file, Path jar) {
         return Boolean.getBoolean(REHEARSAL);
     }
 
-    /// Runs what most people run first, a scenario from a file, and leaves nothing behind.
+    /// Runs what most people run first, a scenario from a file and a search, and leaves nothing
+    /// behind.
     static int rehearse() {
         try {
             var folder = Files.createTempDirectory("faultline-");
@@ -55,6 +69,10 @@ record StartCache(Path file, Path jar) {
                 var results = folder.resolve(SCENARIO).toString();
                 int code = Main.run(nowhere, nowhere, "run", file.toString(), "--out", results);
                 Main.run(nowhere, nowhere, "check", SCENARIO);
+                var search = folder.resolve("search").toString();
+                Main.run(nowhere, nowhere, "search", SCENARIO, "--seeds=1..2", "--out", search);
+                var programs = Files.writeString(folder.resolve("programs.yaml"), PROGRAMS);
+                Main.run(nowhere, nowhere, "check", programs.toString());
                 new ResultsIndex(folder).write();
                 return code;
             } finally {

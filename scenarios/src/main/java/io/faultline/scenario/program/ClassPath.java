@@ -31,6 +31,7 @@ public record ClassPath(List<Path> places) {
     private static final String ALL = "*";
     private static final String UP = "..";
     private static final int MOST_FILES = 100_000;
+    private static final FileMemo<Path, List<String>> MANIFESTS = new FileMemo<>();
 
     /// Reads a class path as Java writes it: `lib/*` stands for all jars in a folder, here in the
     /// order of their names.
@@ -207,7 +208,7 @@ public record ClassPath(List<Path> places) {
         if (!Files.exists(place) || !all.add(place) || Files.isDirectory(place)) {
             return;
         }
-        for (var url : manifestClassPath(place)) {
+        for (var url : MANIFESTS.get(place, List.of(place), () -> manifestClassPath(place))) {
             try {
                 addWithManifest(Path.of(place.toUri().resolve(url)).normalize(), all);
             } catch (IllegalArgumentException | FileSystemNotFoundException _) {

@@ -14,6 +14,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.stream.StreamSupport;
 public record MainClass(String name, List<Path> places) {
 
     private static final String CLASS = ".class";
+    private static final FileMemo<MainClass, Optional<byte[]>> CLASS_FILES = new FileMemo<>();
 
     /// The full name of the one that a jar names in its manifest.
     static Optional<String> namedBy(Path place) {
@@ -62,14 +64,8 @@ public record MainClass(String name, List<Path> places) {
 
     /// Whether it uses Faultline's Java clients, which its class path does not contain.
     public boolean lacksClients() {
-        try (var classes = loader()) {
-            return find(name, classes)
-                            .filter(it -> refersTo(it, SourceFile.CLIENTS + "/"))
-                            .isPresent()
-                    && find(Entries.class.getName(), classes).isEmpty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return find(name).filter(it -> refersTo(it, SourceFile.CLIENTS + "/")).isPresent()
+                && find(Entries.class.getName()).isEmpty();
     }
 
     private static boolean refersTo(ClassModel type, String prefix) {
@@ -87,24 +83,20 @@ public record MainClass(String name, List<Path> places) {
 
     /// What is wrong with it, if anything is.
     public Optional<String> mistake() {
-        try (var classes = loader()) {
-            var type = find(name, classes);
-            if (type.isEmpty()) {
-                return Optional.of(
-                        "there is no class '%s' on the class path%s"
-                                .formatted(name, Names.hint(name, all())));
-            }
-            while (type.isPresent()) {
-                if (hasMain(type.get())) {
-                    return Optional.empty();
-                }
-                var above = type.get().superclass().map(it -> it.asInternalName());
-                type = above.flatMap(it -> find(it.replace('/', '.'), classes));
-            }
-            return Optional.of("the class '%s' has no main method".formatted(name));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        var type = find(name);
+        if (type.isEmpty()) {
+            return Optional.of(
+                    "there is no class '%s' on the class path%s"
+                            .formatted(name, Names.hint(name, all())));
         }
+        while (type.isPresent()) {
+            if (hasMain(type.get())) {
+                return Optional.empty();
+            }
+            var above = type.get().superclass().map(it -> it.asInternalName());
+            type = above.flatMap(it -> find(it.replace('/', '.')));
+        }
+        return Optional.of("the class '%s' has no main method".formatted(name));
     }
 
     private static URL url(Path place) {
@@ -115,16 +107,32 @@ public record MainClass(String name, List<Path> places) {
         }
     }
 
-    private static Optional<ClassModel> find(String name, ClassLoader classes) {
-        var place = classes.getResource(name.replace('.', '/') + CLASS);
-        if (place == null) {
-            return Optional.empty();
-        }
+    private Optional<ClassModel> find(String type) {
+        var file = type.replace('.', '/') + CLASS;
         try {
+            var candidates =
+                    new ClassPath(places)
+                            .withManifests().stream()
+                                    .map(it -> Files.isDirectory(it) ? it.resolve(file) : it)
+                                    .toList();
+            return CLASS_FILES
+                    .get(new MainClass(type, places), candidates, () -> read(file))
+                    .map(ClassFile.of()::parse);
+        } catch (InvalidPathException _) {
+            return read(file).map(ClassFile.of()::parse);
+        }
+    }
+
+    private Optional<byte[]> read(String file) {
+        try (var classes = loader()) {
+            var place = classes.getResource(file);
+            if (place == null) {
+                return Optional.empty();
+            }
             var connection = place.openConnection();
             connection.setUseCaches(false); // Another thread would close a jar that both have.
             try (var in = connection.getInputStream()) {
-                return Optional.of(ClassFile.of().parse(in.readAllBytes()));
+                return Optional.of(in.readAllBytes());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -33,6 +33,8 @@ public record ProgramPaths(Inputs inputs) {
     private static final String FILES = "files";
     private static final String MAIN = "main";
 
+    private static final FileMemo<Path, Boolean> VALID_JARS = new FileMemo<>();
+
     /// The scenario with all that, if it has programs.
     public Mapping fill(Mapping scenario) {
         if (!(scenario.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
@@ -193,14 +195,18 @@ public record ProgramPaths(Inputs inputs) {
 
     private static void check(Path place) {
         if (!Files.isDirectory(place)) {
-            try (var _ = new JarFile(place.toFile())) {
-                // It can be read.
-            } catch (IOException e) {
-                throw new IllegalArgumentException(
-                        "%s names '%s', which is not a valid jar: %s"
-                                .formatted(CLASS_PATH, place, e.getMessage()),
-                        e);
-            }
+            VALID_JARS.get(place, List.of(place), () -> open(place));
+        }
+    }
+
+    private static boolean open(Path jar) {
+        try (var _ = new JarFile(jar.toFile())) {
+            return true;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s names '%s', which is not a valid jar: %s"
+                            .formatted(CLASS_PATH, jar, e.getMessage()),
+                    e);
         }
     }
 

@@ -42,6 +42,9 @@ public record SourceFile(Path file, String classPath) {
     private static final String CLASSES = "classes";
     static final String CLIENTS = "io/faultline/client";
 
+    /// The result of [#clients], which is checked for damage once in each JVM.
+    private static Path clients;
+
     /// What came of it.
     ///
     /// @param main the full name of its class
@@ -194,7 +197,14 @@ public record SourceFile(Path file, String classPath) {
 
     /// A folder with the classes of clients and nothing else of this program, of whose libraries
     /// programs are to see nothing.
-    public static Path clients() throws IOException {
+    public static synchronized Path clients() throws IOException {
+        if (clients == null || !Files.isDirectory(clients)) {
+            clients = extractClients();
+        }
+        return clients;
+    }
+
+    private static Path extractClients() throws IOException {
         try {
             var place = Entries.class.getResource("Entries.class").toURI();
             if (!place.getScheme().equals("jar")) {

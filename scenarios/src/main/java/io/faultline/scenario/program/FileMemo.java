@@ -1,0 +1,46 @@
+package io.faultline.scenario.program;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// Remembers values that are computed from files, until one of the files changes. Every run of a
+/// search asks the same questions about the same jars.
+final class FileMemo<K, V> {
+
+    private final Map<K, Entry<V>> entries = new ConcurrentHashMap<>();
+
+    private record Entry<V>(List<Version> versions, V value) {}
+
+    /// @param inode tells apart builds that give their files a fixed time
+    private record Version(long size, FileTime modified, Object inode) {
+
+        static final Version MISSING = new Version(-1, null, null);
+
+        static Version of(Path file) {
+            try {
+                var found = Files.readAttributes(file, BasicFileAttributes.class);
+                return new Version(found.size(), found.lastModifiedTime(), found.fileKey());
+            } catch (IOException _) {
+                return MISSING;
+            }
+        }
+    }
+
+    /// @param files all that the value depends on, whether they exist or not
+    V get(K key, List<Path> files, Supplier<V> computation) {
+        var versions = files.stream().map(Version::of).toList();
+        var entry = entries.get(key);
+        if (entry == null || !entry.versions.equals(versions)) {
+            entry = new Entry<>(versions, computation.get());
+            entries.put(key, entry);
+        }
+        return entry.value;
+    }
+}
