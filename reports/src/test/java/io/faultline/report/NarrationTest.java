@@ -24,8 +24,9 @@ class NarrationTest {
     private static final String QUIET =
             """
             alert-fired answer-unwanted antithesis-output bucket-copied bucket-placed
-            checkpoint-begun checkpoint-skipped checkpoint-written commit-repeated entry-committed
-            failure-missed handler-placed job-stopped key-written leader-followed lease-granted
+            checkpoint-begun checkpoint-skipped checkpoint-written commit-repeated connection-opened
+            entry-committed failure-missed file-created file-deleted file-renamed fsync-finished
+            fsync-started handler-placed job-stopped key-written leader-followed lease-granted
             machine-measured message-delivered message-dropped messages-arrived operation-completed
             operation-lost operation-rejected partition-placed peers-known printed
             process-registered process-unregistered request-answered request-failed request-repeated

@@ -9,10 +9,13 @@ import io.faultline.model.Setting;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.fault.Budget;
 import io.faultline.model.fault.Roles;
+import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
+import io.faultline.model.observation.SystemCallObserved;
 import io.faultline.model.workload.Workload;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.format.Pattern;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -130,6 +133,19 @@ public record Scenario(
 
     /// The sizes of data that its faults wait for, or that it expects to be received.
     public List<Bytes> sizes() {
+        return patterns()
+                .filter(pattern -> pattern.kind() == BytesReceived.class)
+                .map(pattern -> (Bytes) pattern.values().get("size"))
+                .toList();
+    }
+
+    /// Whether its runs record the system calls of programs.
+    public boolean observesSystemCalls() {
+        return observe.systemCalls().orElse(false)
+                || patterns().anyMatch(it -> SystemCallObserved.class.isAssignableFrom(it.kind()));
+    }
+
+    private Stream<Pattern<Observed>> patterns() {
         return Stream.of(
                         faults.stream()
                                 .map(PlannedFault::schedule)
@@ -139,10 +155,7 @@ public record Scenario(
                                                 : Stream.empty()),
                         expect.observed().stream().map(ExpectedObservation::pattern),
                         expect.order().stream().flatMap(order -> order.steps().stream()))
-                .flatMap(patterns -> patterns)
-                .filter(pattern -> pattern.kind() == BytesReceived.class)
-                .map(pattern -> (Bytes) pattern.values().get("size"))
-                .toList();
+                .flatMap(patterns -> patterns);
     }
 
     private static boolean mayBeInName(int c) {

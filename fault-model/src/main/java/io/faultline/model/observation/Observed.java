@@ -60,6 +60,7 @@ public sealed interface Observed extends Observation {
                     ProgramObserved,
                     ReplicaObserved,
                     SocketObserved,
+                    SystemCallObserved,
                     ViewObserved {}
 
     /// @param entities how many entities it owns

@@ -199,6 +199,10 @@ public final class InProcessRunner implements Runner {
         if (!sizes.isEmpty()) {
             NameService.of(world).observe(sizes);
         }
+        if (scenario.observesSystemCalls()) {
+            NameService.of(world).observeConnections();
+            HostDisks.of(world).observeCalls();
+        }
         world.coordinator().prevent(alteration.prevented());
         clients.plan(asRun -> {
             plan(asRun, world, alteration, rerolls);

@@ -6,7 +6,6 @@ import io.faultline.model.Changed;
 import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.report.course.Authority;
-import io.faultline.scenario.Observe;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.explain.Trials.Original;
@@ -48,7 +47,7 @@ record CloserLook(Trace run, Trace closer, int[] counterparts) {
     }
 
     private static Scenario observing(Scenario scenario) {
-        return Changed.in(scenario, "observe", new Observe(true));
+        return Changed.in(scenario, "observe", Changed.in(scenario.observe(), "messages", true));
     }
 
     /// The chain that leads to an entry of the run.

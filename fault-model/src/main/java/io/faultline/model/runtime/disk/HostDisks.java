@@ -19,6 +19,8 @@ public final class HostDisks {
     private final Map<String, FileSystemModel> models = new HashMap<>(); // looked up only
     private final PlannedCrashes plannedCrashes;
 
+    private boolean observesCalls;
+
     private record Crash(String host, int number) {}
 
     private HostDisks(PlannedCrashes plannedCrashes) {
@@ -38,6 +40,15 @@ public final class HostDisks {
     /// Chooses a host's file system, before its program first starts.
     public void use(String host, FileSystemModel model) {
         models.put(host, model);
+    }
+
+    /// Adds fsyncs and directory operations to the trace.
+    public void observeCalls() {
+        observesCalls = true;
+    }
+
+    boolean observesCalls() {
+        return observesCalls;
     }
 
     FileSystemModel model(String host) {

@@ -58,6 +58,7 @@ public final class ProgramDisk implements Disk {
     private final Path hosts;
     private final RandomStream chance;
     private final HostDisks disks;
+    private final FileCallObserver calls;
     private List<Path> application = List.of();
     private int crashes;
 
@@ -67,7 +68,8 @@ public final class ProgramDisk implements Disk {
     /// Looked up, never iterated.
     private final Map<Inode, Holes> holes = new HashMap<>();
 
-    private record Mapped(UnsyncedWrites file, MappedRegion mapping) {}
+    /// @param name the file's name when it was mapped
+    private record Mapped(UnsyncedWrites file, MappedRegion mapping, String name) {}
 
     /// Writable mappings by their first address.
     private final NavigableMap<Long, Mapped> addresses = new TreeMap<>();
@@ -96,6 +98,7 @@ public final class ProgramDisk implements Disk {
         this.first = new InitialFiles(this.root, kept.resolve("first"));
         this.hosts = written(kept.resolve("hosts"), hosts);
         this.chance = Kronos.random("disk/" + guest);
+        this.calls = new FileCallObserver(guest.host().id(), disks, this::name);
     }
 
     private static Path written(Path file, String text) {
@@ -201,14 +204,15 @@ public final class ProgramDisk implements Disk {
         try {
             return names.prepare(
                             from == null ? null : Path.of(from), to == null ? null : Path.of(to))
-                    .<EntryCall>map(it -> hasSucceeded -> end(it, hasSucceeded))
+                    .<EntryCall>map(it -> hasSucceeded -> end(it, hasSucceeded, from, to))
                     .orElse(null);
         } catch (InvalidPathException e) {
             return null;
         }
     }
 
-    private void end(DirectoryEntries.Operation operation, boolean hasSucceeded) {
+    private void end(
+            DirectoryEntries.Operation operation, boolean hasSucceeded, String from, String to) {
         if (!hasSucceeded) {
             operation.cancel();
             return;
@@ -219,6 +223,7 @@ public final class ProgramDisk implements Disk {
             holes.remove(change.subject()); // A deleted file may have had the same number.
         }
         log.add(now, change);
+        calls.entryChanged(from, to);
     }
 
     @Override
@@ -291,7 +296,8 @@ public final class ProgramDisk implements Disk {
     public void map(Inode file, String path, long from, long length, long address) {
         var history = history(file, path);
         if (history != null) {
-            addresses.put(address, new Mapped(history, history.map(path, from, length)));
+            addresses.put(
+                    address, new Mapped(history, history.map(path, from, length), name(path)));
             if (!isWritingBack) {
                 isWritingBack = true;
                 writeBackLater();
@@ -341,7 +347,8 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void force(Inode file, String path, long from, long length, IntConsumer stored) {
+    public void force(Inode file, String path, long from, long length, IntConsumer finished) {
+        var stored = calls.fsync(() -> name(path), finished);
         var history = files.get(file);
         if (history != null) {
             force(history, from, length, stored);
@@ -368,7 +375,7 @@ public final class ProgramDisk implements Disk {
             flush(0, stored, _ -> {});
         } else {
             long from = mapped.mapping.from() + address - addresses.floorKey(address);
-            force(mapped.file, from, length, stored);
+            force(mapped.file, from, length, calls.fsync(mapped::name, stored));
         }
     }
 

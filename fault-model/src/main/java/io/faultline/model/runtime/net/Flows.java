@@ -44,6 +44,7 @@ public final class Flows {
 
     void opened(Connection connection) {
         if (isExternal(connection)) {
+            stack.observeOpened(connection.flow());
             watchers.forEach(watcher -> watcher.accept(connection.flow()));
         }
     }

@@ -34,6 +34,7 @@ public final class NameService {
     private final List<Node> reassigned = new ArrayList<>();
 
     private List<Bytes> sizes = List.of();
+    private boolean observesConnections;
 
     /// @param nodes in order of their positions in the cluster
     public NameService(List<Node> nodes, Network network) {
@@ -86,6 +87,15 @@ public final class NameService {
     /// Has it observed whenever a program has received so much in a row.
     public void observe(Collection<Bytes> sizes) {
         this.sizes = sizes.stream().distinct().sorted(Comparator.comparing(Bytes::count)).toList();
+    }
+
+    /// Adds new connections to the trace.
+    public void observeConnections() {
+        observesConnections = true;
+    }
+
+    boolean observesConnections() {
+        return observesConnections;
     }
 
     /// The sizes of what is received that are observed, the smallest first.

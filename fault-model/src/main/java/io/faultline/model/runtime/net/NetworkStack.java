@@ -27,6 +27,7 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
+import io.faultline.model.observation.SystemCallObserved.ConnectionOpened;
 import io.faultline.model.runtime.net.Options.Option;
 
 import java.util.ArrayList;
@@ -336,6 +337,14 @@ public class NetworkStack implements Endpoint, Sockets {
                                             case Errno.EHOSTUNREACH -> Failure.UNREACHABLE;
                                             default -> Failure.RESET;
                                         })));
+    }
+
+    void observeOpened(Flow flow) {
+        if (names.observesConnections()) {
+            peer(flow)
+                    .ifPresent(
+                            it -> Kronos.observe(new ConnectionOpened(node.id(), it, port(flow))));
+        }
     }
 
     /// More has come over a connection in a row: it is observed if that reaches a size that

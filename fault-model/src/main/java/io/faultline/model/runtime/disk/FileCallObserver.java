@@ -1,0 +1,49 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.SystemCallObserved.FileCreated;
+import io.faultline.model.observation.SystemCallObserved.FileDeleted;
+import io.faultline.model.observation.SystemCallObserved.FileRenamed;
+import io.faultline.model.observation.SystemCallObserved.FsyncFinished;
+import io.faultline.model.observation.SystemCallObserved.FsyncStarted;
+
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/// Adds a host's fsyncs and directory operations to the trace, if the run asks for them.
+///
+/// @param names gives the program's name for a real path
+record FileCallObserver(NodeId host, HostDisks disks, UnaryOperator<String> names) {
+
+    /// @param from null for a new entry
+    /// @param to null for a deleted one
+    void entryChanged(String from, String to) {
+        if (!disks.observesCalls()) {
+            return;
+        }
+        if (from == null) {
+            Kronos.observe(new FileCreated(host, names.apply(to)));
+        } else if (to == null) {
+            Kronos.observe(new FileDeleted(host, names.apply(from)));
+        } else {
+            Kronos.observe(new FileRenamed(host, names.apply(from), names.apply(to)));
+        }
+    }
+
+    /// Observes the start of an fsync.
+    ///
+    /// @return a callback that also observes its end
+    IntConsumer fsync(Supplier<String> name, IntConsumer finished) {
+        if (!disks.observesCalls()) {
+            return finished;
+        }
+        var file = name.get();
+        Kronos.observe(new FsyncStarted(host, file));
+        return result -> {
+            Kronos.observe(new FsyncFinished(host, file));
+            finished.accept(result);
+        };
+    }
+}
