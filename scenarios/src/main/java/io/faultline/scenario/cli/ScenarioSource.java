@@ -51,7 +51,7 @@ final class ScenarioSource {
             names = "--set",
             paramLabel = "PATH=VALUE",
             description = {
-                "Overrides a setting or parameter; may be repeated.",
+                "Overrides a setting or parameter; may be repeated. null removes a top-level key.",
                 "For example: --set topology.network.loss=5%%"
             })
     private List<String> sets = new ArrayList<>();
@@ -114,7 +114,7 @@ final class ScenarioSource {
                         });
         var written = parser.read(source, with(further));
         var added = with(further);
-        if (swarm && written.scenario().swarm().isEmpty()) {
+        if (swarm && written.scenario().swarm().isEmpty() && !added.containsKey("swarm")) {
             added.put("swarm", "{}");
         }
         var never = written.scenario().expect().never();

@@ -28,6 +28,7 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
     public static final String AT = "protocol.preset";
 
     /// Applies settings in order, so that one may choose the preset that the next one changes.
+    /// `null` removes a top-level key.
     public Mapping apply(Mapping root, Map<String, String> sets, Problems problems) {
         var changed = root;
         for (var set : sets.entrySet()) {
@@ -35,7 +36,9 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
             var place = Place.whole("--set " + name + "=" + set.getValue());
             var path = path(changed, name);
             var preset = preset(changed);
-            if (path.isEmpty() && preset.isPresent() && isForeign(changed, name)) {
+            if (keys.contains(name) && "null".equals(set.getValue())) {
+                changed = Overrides.remove(changed, name);
+            } else if (path.isEmpty() && preset.isPresent() && isForeign(changed, name)) {
                 var known = new ArrayList<>(Presets.parameters(preset.get()).keySet());
                 known.addAll(Parameters.names(changed, parameters));
                 known.addAll(keys);
