@@ -97,6 +97,9 @@ final class Draw {
     private final Optional<ProgramTargets> programs;
     private int refused;
 
+    /// The nodes that the next selection chooses, if they are not left to chance.
+    private List<NodeId> aim = List.of();
+
     /// @param strength of the fault: from 0, hardly noticeable, to 1
     Draw(Scenario system, double strength, RandomStream random) {
         this.system = system;
@@ -119,7 +122,13 @@ final class Draw {
 
     /// A fault of a kind; nothing if the system has nothing that such a fault could strike.
     Optional<Fault> fault(Class<?> kind) {
+        return fault(kind, List.of());
+    }
+
+    /// A fault whose first selection of nodes is given.
+    Optional<Fault> fault(Class<?> kind, List<NodeId> victims) {
         for (refused = 0; refused < TRIES; refused++) {
+            aim = victims;
             try {
                 var fault = (Fault) record(kind);
                 if (programs.map(it -> it.admits(fault)).orElse(true)) {
@@ -266,9 +275,9 @@ final class Draw {
     private List<?> list(Type element, String name) {
         var raw = Component.raw(element);
         if (raw == PartitionId.class || raw == NodeId.class) {
-            return victims(all(raw));
+            return raw == NodeId.class ? victimNodes() : victims(all(raw));
         } else if (raw == List.class && element instanceof ParameterizedType) {
-            List<?> members = victims(all(Component.raw(Component.argument(element))));
+            List<?> members = list(Component.argument(element), name);
             if (refused > 0 && members.size() == 1) {
                 members = some(all(Component.raw(Component.argument(element))), 2, 2);
             }
@@ -288,7 +297,7 @@ final class Draw {
     /// Whom it strikes: mostly certain nodes, else as many as a mode says of all or of some.
     private Selector selector() {
         if (programs.isPresent() || isNarrowed() || random.nextBoolean(0.75)) {
-            return Selector.of(victims(nodes()));
+            return Selector.of(victimNodes());
         }
         var mode = any(List.of(Mode.values()));
         var topology = system.topology();
@@ -345,6 +354,12 @@ final class Draw {
             throw new IllegalArgumentException("there is nothing to choose from");
         }
         return values.get(random.nextInt(values.size()));
+    }
+
+    private List<NodeId> victimNodes() {
+        var chosen = aim.isEmpty() ? victims(nodes()) : aim;
+        aim = List.of();
+        return chosen;
     }
 
     /// As many as the budget of the scenario may still let be struck.

@@ -4,6 +4,9 @@ import io.faultline.kernel.Accessor;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Bridge;
 import io.faultline.model.fault.CloggedLink;
+import io.faultline.model.fault.ConnectionBlackhole;
+import io.faultline.model.fault.ConnectionDelay;
+import io.faultline.model.fault.ConnectionReset;
 import io.faultline.model.fault.CoverUp;
 import io.faultline.model.fault.FailingRecovery;
 import io.faultline.model.fault.Fault;
@@ -42,6 +45,9 @@ final class ProgramTargets {
     private static final Set<Class<?>> ON_LINKS =
             Set.of(
                     CloggedLink.class,
+                    ConnectionBlackhole.class,
+                    ConnectionDelay.class,
+                    ConnectionReset.class,
                     Isolation.class,
                     MessageCorruption.class,
                     MessageDelay.class,

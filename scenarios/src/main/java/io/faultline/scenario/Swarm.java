@@ -101,7 +101,7 @@ public record Swarm(
 
     /// These take effect whatever their target does. Others may find nothing to affect, such as a
     /// delay between two hosts that never communicate, or a slow disk that nobody uses.
-    private static final Set<String> ALWAYS_EFFECTIVE =
+    static final Set<String> ALWAYS_EFFECTIVE =
             Set.of(
                     Kind.name(Crash.class),
                     Kind.name(GracefulStop.class),
@@ -162,13 +162,18 @@ public record Swarm(
     /// All faults of the run with the scenario's seed, those that the scenario plans itself first.
     List<PlannedFault> plan(Scenario scenario) {
         var streams = new RandomStreams(scenario.seed());
-        if (replace) {
-            return drawn(scenario, streams);
-        }
-        var own = shake ? shaken(scenario, streams) : scenario.faults();
+        var own = own(scenario);
         return faults == 0
                 ? own
                 : Stream.concat(own.stream(), drawn(scenario, streams).stream()).toList();
+    }
+
+    /// What remains of the faults that the scenario plans itself.
+    List<PlannedFault> own(Scenario scenario) {
+        if (replace) {
+            return List.of();
+        }
+        return shake ? shaken(scenario, new RandomStreams(scenario.seed())) : scenario.faults();
     }
 
     /// The faults that the scenario plans itself at other times, each independently of the others.
@@ -258,7 +263,7 @@ public record Swarm(
 
     /// Those that may be drawn for a system. Where every zone is one rack, racks fall apart as
     /// zones do, so that is drawn only if it is asked for.
-    private List<String> permitted(Scenario scenario) {
+    List<String> permitted(Scenario scenario) {
         var all =
                 permitted().stream()
                         .filter(kind -> !RARE.contains(kind) || kinds.contains(kind))

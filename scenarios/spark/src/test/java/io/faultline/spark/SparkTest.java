@@ -79,6 +79,24 @@ class SparkTest {
     }
 
     @Test
+    void aGuidedSearchOfProgramsFindsTheSame() throws Exception {
+        var scenario = OWN_CODE.resolveSibling("applications/my-service/my-service.yaml");
+        var search =
+                List.of(
+                        "search",
+                        scenario.toString(),
+                        "--guided",
+                        "--set=swarm={ nodes: [server], kinds: [kill, pause] }",
+                        "--seeds",
+                        "1..12");
+        assertThat(start(search, "there", "--engine", "spark", "--master", TWO_WORKERS).waitFor())
+                .as(said("there"))
+                .isOne();
+        assertThat(start(search, "here").waitFor()).isOne();
+        assertSame("summary.json", "summary.txt");
+    }
+
+    @Test
     void aSweepFindsTheSame() throws Exception {
         var sweep = List.of("sweep", "three-regions", "--vary", "suspect=2s,4s", "--repeat", "8");
         assertThat(start(sweep, "there", "--engine", "spark", "--master", TWO_WORKERS).waitFor())

@@ -17,6 +17,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.guidance.Feedback;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -56,6 +57,7 @@ import java.util.zip.InflaterInputStream;
 /// @param twice whether it was run twice and compared
 /// @param assertions which assertions that are left to a search it satisfied
 /// @param impact what its faults cost; empty without shards, and in runs of earlier releases
+/// @param guidance present in a guided search
 public record RunRecord(
         int cell,
         long seed,
@@ -73,7 +75,8 @@ public record RunRecord(
         boolean vacuous,
         boolean twice,
         SearchAssertions assertions,
-        Optional<Impact> impact) {
+        Optional<Impact> impact,
+        Optional<Guidance> guidance) {
 
     /// Goes up when a reader of a record could break.
     public static final int SCHEMA_VERSION = 1;
@@ -133,7 +136,8 @@ public record RunRecord(
                 run.failure().isEmpty() && result.verdict().isVacuous(),
                 task.twice(),
                 SearchAssertions.NONE,
-                result.impact());
+                result.impact(),
+                guidance(task));
     }
 
     /// What is kept of a run of which nothing is left, since it could not be prepared or judged.
@@ -188,7 +192,20 @@ public record RunRecord(
                 false,
                 task.twice(),
                 SearchAssertions.NONE,
-                Optional.empty());
+                Optional.empty(),
+                guidance(task));
+    }
+
+    private static Optional<Guidance> guidance(Task task) {
+        return task.guided().map(it -> new Guidance(it.settings(), Optional.empty()));
+    }
+
+    /// The same with what a guided search learns from the run.
+    RunRecord with(Feedback feedback) {
+        return Changed.in(
+                this,
+                "guidance",
+                guidance.map(it -> new Guidance(it.settings(), Optional.of(feedback))));
     }
 
     /// This record, unless a second run of the same went differently: then one that says so.
@@ -285,7 +302,8 @@ public record RunRecord(
             boolean vacuous,
             boolean twice,
             Optional<SortedMap<String, Long>> assertions,
-            Optional<Impact> impact) {}
+            Optional<Impact> impact,
+            Optional<Guidance> guidance) {}
 
     /// The record as a line of JSON, without the end of the line.
     public String toJson() {
@@ -312,7 +330,8 @@ public record RunRecord(
                         vacuous,
                         twice,
                         Optional.of(assertions.runs()).filter(it -> !it.isEmpty()),
-                        impact));
+                        impact,
+                        guidance));
     }
 
     private static Object written(Measurement measurement) {
@@ -377,7 +396,8 @@ public record RunRecord(
                 line.vacuous,
                 line.twice,
                 line.assertions.map(SearchAssertions::new).orElse(SearchAssertions.NONE),
-                line.impact);
+                line.impact,
+                line.guidance);
     }
 
     private static Measurement measurement(Object value) {

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 ///
 /// @param ranges ranges that neither overlap nor touch, in ascending order
 /// @param part which of the parts of that set it is, from 1 on
-/// @param parts how many parts there are; each takes a seed in turn
-public record Seeds(List<Range> ranges, int part, int parts) implements Iterable<Long> {
+/// @param parts how many parts there are; each takes a block in turn
+/// @param block how many consecutive seeds go to the same part
+public record Seeds(List<Range> ranges, int part, int parts, int block) implements Iterable<Long> {
 
     /// All seeds from 1 on, for searches that end for another reason.
     public static final Seeds ENDLESS = new Seeds(List.of(new Range(1, Long.MAX_VALUE)));
@@ -35,6 +36,11 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
         }
     }
 
+    /// Parts that each take one seed in turn.
+    public Seeds(List<Range> ranges, int part, int parts) {
+        this(ranges, part, parts, 1);
+    }
+
     private Seeds(List<Range> ranges) {
         this(ranges, 1, 1);
     }
@@ -45,6 +51,11 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
     /// @throws IllegalArgumentException if there is no such part
     public Seeds part(int part, int parts) {
         return new Seeds(ranges, part, parts);
+    }
+
+    /// The same part, if the parts take turns in blocks of this size.
+    public Seeds inBlocksOf(int size) {
+        return new Seeds(ranges, part, parts, size);
     }
 
     /// What this part gets of the same seeds if they are dealt out again, and the turn goes on from
@@ -131,7 +142,8 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
         long before = 0;
         for (var range : ranges) {
             if (range.from() <= seed && seed <= range.to()) {
-                return Long.remainderUnsigned(before + seed - range.from(), parts) == part - 1;
+                long turn = Long.divideUnsigned(before + seed - range.from(), block);
+                return Long.remainderUnsigned(turn, parts) == part - 1;
             }
             before += range.to() - range.from() + 1;
         }
@@ -148,14 +160,19 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
             }
             count += size;
         }
-        return count == Long.MAX_VALUE ? count : count / parts + (count % parts >= part ? 1 : 0);
+        long cycle = (long) parts * block;
+        return count == Long.MAX_VALUE
+                ? count
+                : count / cycle * block + Math.clamp(count % cycle - (part - 1L) * block, 0, block);
     }
 
     @Override
     public Iterator<Long> iterator() {
         var all = new Every(ranges);
-        all.skip(part - 1);
+        all.skip((part - 1L) * block);
         return new Iterator<>() {
+            private long taken;
+
             @Override
             public boolean hasNext() {
                 return all.hasNext();
@@ -164,7 +181,9 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
             @Override
             public Long next() {
                 long seed = all.next();
-                all.skip(parts - 1);
+                if (++taken % block == 0) {
+                    all.skip((parts - 1L) * block);
+                }
                 return seed;
             }
         };
@@ -198,8 +217,8 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
             return seed;
         }
 
-        void skip(int seeds) {
-            for (int i = 0; i < seeds && hasNext(); i++) {
+        void skip(long seeds) {
+            for (long i = 0; i < seeds && hasNext(); i++) {
                 next();
             }
         }
@@ -208,7 +227,7 @@ public record Seeds(List<Range> ranges, int part, int parts) implements Iterable
     @Override
     public String toString() {
         var all =
-                equals(ENDLESS.part(part, parts))
+                ranges.equals(ENDLESS.ranges)
                         ? "1.."
                         : ranges.stream().map(Range::toString).collect(Collectors.joining(","));
         return parts == 1 ? all : all + ", part " + part + " of " + parts;

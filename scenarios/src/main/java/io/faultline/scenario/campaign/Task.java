@@ -7,6 +7,7 @@ import io.faultline.scenario.Alteration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /// A run that is to be made: a value that can be sent anywhere.
 ///
@@ -35,7 +36,13 @@ public record Task(
     /// a fresh JVM][FreshRerun] if it is the first to fail in its way.
     ///
     /// @param timeoutMillis how much real time it may take
-    public record InSearch(Optional<Long> timeoutMillis) {}
+    /// @param guided present in a guided search
+    public record InSearch(Optional<Long> timeoutMillis, Optional<Guided> guided) {}
+
+    /// The seed of a guided task only identifies it. Its scenario names the seed of the run.
+    ///
+    /// @param settings as in [Guidance]
+    public record Guided(SequencedMap<String, String> settings) {}
 
     /// A run that is no part of a search.
     public Task(
@@ -87,9 +94,14 @@ public record Task(
         return search.flatMap(InSearch::timeoutMillis).map(Duration::ofMillis);
     }
 
+    Optional<Guided> guided() {
+        return search.flatMap(InSearch::guided);
+    }
+
     /// The command that repeats the run.
     public String command() {
-        return replay + " --seed " + seed;
+        return guided().map(it -> replay + Guidance.arguments(it.settings()))
+                .orElseGet(() -> replay + " --seed " + seed);
     }
 
     /// The task as a line of JSON.

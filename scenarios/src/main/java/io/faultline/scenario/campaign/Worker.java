@@ -10,6 +10,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.guidance.Feedback;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.worker.Running;
 
@@ -165,7 +166,12 @@ public final class Worker {
         var assertions =
                 SearchAssertions.of(
                         scenario.programs().get().assertions().coverage(run.result().trace()));
-        return Changed.in(RunRecord.of(task, assertions.defer(run)), "assertions", assertions);
+        var record =
+                Changed.in(RunRecord.of(task, assertions.defer(run)), "assertions", assertions);
+        var trace = run.result().trace();
+        return task.guided().isEmpty() || record.isProvisional()
+                ? record
+                : record.with(Feedback.of(trace, scenario.asRun(trace).phases()));
     }
 
     /// Makes the run of a task once, and keeps of it, whose trace may be large, what the caller
@@ -241,7 +247,7 @@ public final class Worker {
         synchronized (scenarios) {
             scenarios.put(source, scenario);
         }
-        return scenario.withSeed(task.seed());
+        return task.guided().isPresent() ? scenario : scenario.withSeed(task.seed());
     }
 
     private Optional<Scenario> known(Source source) {

@@ -14,8 +14,11 @@ import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.guidance.Guide;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.search.GuidedRounds;
+import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
@@ -65,6 +68,14 @@ final class SearchCommand implements Callable<Integer> {
     private Seeds seeds;
 
     @Option(
+            names = "--guided",
+            description =
+                    "For programs with random faults: aims faults at the log lines, file operations"
+                        + " and connections of earlier runs, and varies the runs that reached new"
+                        + " coverage. Each failure is written as a scenario file.")
+    private boolean guided;
+
+    @Option(
             names = "--budget",
             paramLabel = "TIME",
             description = "Starts no new runs after this time, such as 10m.",
@@ -86,8 +97,9 @@ final class SearchCommand implements Callable<Integer> {
             names = "--until-stable",
             paramLabel = "N",
             description =
-                    "Stops after N consecutive seeds that find no new kind of failure and no new"
-                            + " combination of fault and recovery phase.")
+                    "Stops after N consecutive seeds that find no new kind of failure, no new"
+                            + " combination of fault and recovery phase and, with --guided, no new"
+                            + " coverage.")
     private Long stable;
 
     @Option(
@@ -140,7 +152,16 @@ final class SearchCommand implements Callable<Integer> {
         if (shrinkBudget != null && !shrink) {
             throw new Misuse("--shrink-budget requires --shrink");
         }
-        var scenario = source.read();
+        var written = source.written();
+        var scenario = written.scenario();
+        if (guided && !Guide.appliesTo(scenario)) {
+            throw new Misuse(
+                    scenario.programs().isEmpty()
+                            ? "--guided requires a scenario with programs, but %s has none; search it without --guided"
+                                    .formatted(scenario.name())
+                            : "--guided requires random faults for programs, but %s generates none; add --swarm, or check swarm.faults and phases.chaos"
+                                    .formatted(scenario.name()));
+        }
         var plan =
                 new Search.Plan(
                         scenario,
@@ -151,7 +172,8 @@ final class SearchCommand implements Callable<Integer> {
                         stable(),
                         Optional.ofNullable(budget),
                         recheck,
-                        runTimeout(scenario));
+                        runTimeout(scenario),
+                        guided);
         if (engines.areElsewhere()) {
             return engines.runElsewhere();
         }
@@ -162,7 +184,8 @@ final class SearchCommand implements Callable<Integer> {
                 var log = shards.open(campaigns, folder, plan.text(Version.text()))) {
             remarkOnOthers(plan, folder, log);
             var baseline = baseline(plan, here, folder.path());
-            return search(new Search(plan, baseline), engine, here, folder, log);
+            var files = new GuidedScenarios(written, folder.path());
+            return search(new Search(plan, baseline), engine, here, folder, log, files);
         }
     }
 
@@ -187,7 +210,12 @@ final class SearchCommand implements Callable<Integer> {
     /// @param engine makes the runs
     /// @param here shrinks failures
     private int search(
-            Search search, Engine engine, LocalEngine here, CampaignFolder folder, RunLog log)
+            Search search,
+            Engine engine,
+            LocalEngine here,
+            CampaignFolder folder,
+            RunLog log,
+            GuidedScenarios files)
             throws IOException {
         var plan = search.plan();
         long earlier = log.size(plan.seeds());
@@ -205,6 +233,7 @@ final class SearchCommand implements Callable<Integer> {
                 () -> {
                     var found = new SearchReport(search, campaign.ending().orElseThrow(), version);
                     timelines.keep(found);
+                    files.write(found);
                     return write(found, here, folder);
                 });
     }
@@ -214,7 +243,10 @@ final class SearchCommand implements Callable<Integer> {
         var report = shrink ? new Shrinks(here, shrinkBudget()).of(found) : found;
         folder.write(report);
         return new CampaignOptions.Written(
-                json ? report.json() : Launcher.reproducing(Path.of(""), report.text()),
+                json
+                        ? report.json()
+                        : Launcher.reproducing(
+                                Path.of(""), report.text(Optional.of(folder.path()))),
                 () -> {
                     hint(report, folder.path());
                     return allowVacuous ? report.exitCodeAllowingVacuous() : report.exitCode();
@@ -225,6 +257,11 @@ final class SearchCommand implements Callable<Integer> {
     private void hint(SearchReport report, Path results) throws IOException {
         var first = report.firstFailures().firstEntry();
         if (first == null) {
+            if (report.baseline().isEmpty()
+                    && !guided
+                    && Guide.appliesTo(report.plan().scenario())) {
+                progress.hint("to aim faults at what the programs do, add --guided");
+            }
             if (report.baseline().isPresent()) {
                 progress.next(
                         report.hasFailures() ? "explain" : "run",
@@ -277,7 +314,23 @@ final class SearchCommand implements Callable<Integer> {
                     "search requires seeds, as in --seeds 1..1000, or a time limit, as in --budget"
                             + " 10m");
         }
-        return shards.part(seeds == null ? Seeds.ENDLESS : seeds);
+        var part = shards.part(seeds == null ? Seeds.ENDLESS : seeds);
+        return guided ? inBlocks(part) : part;
+    }
+
+    private static Seeds inBlocks(Seeds part) {
+        if (part.ranges().size() > 1) {
+            throw new Misuse(
+                    "--guided requires one range of seeds, as in --seeds 1..1000; got "
+                            + part.part(1, 1));
+        }
+        var blocks = part.inBlocksOf(GuidedRounds.BLOCK);
+        if (blocks.count() == 0) {
+            throw new Misuse(
+                    "with --guided, each shard runs blocks of %s seeds, so none of %s is left for shard %s; use more seeds or fewer shards"
+                            .formatted(GuidedRounds.BLOCK, part.part(1, 1), part.part()));
+        }
+        return blocks;
     }
 
     private OptionalLong stable() {

@@ -115,7 +115,7 @@ public final class YamlWriter {
     }
 
     /// On one line.
-    static String flow(Yaml value) {
+    public static String flow(Yaml value) {
         return switch (value) {
             case Scalar scalar -> text(scalar);
             case Sequence(_, var items) ->

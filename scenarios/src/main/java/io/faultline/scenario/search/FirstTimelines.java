@@ -106,6 +106,7 @@ public final class FirstTimelines {
         for (var place : places(folder)) {
             if (!kept.contains(place.getFileName().toString())) {
                 Files.deleteIfExists(place.resolve(PAGE));
+                Files.deleteIfExists(place.resolve(GuidedScenarios.NAME));
                 deleteIfEmpty(place);
             }
         }

@@ -10,6 +10,7 @@ import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.guidance.GuidedPlan;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,8 @@ public final class Search implements Planner {
     private final List<News> news = new ArrayList<>();
     private final Map<String, List<Long>> seeds = new HashMap<>();
     private final Optional<Baseline> baseline;
+    private final Optional<GuidedRounds> rounds;
+    private final GuidedResults.Collector guided = new GuidedResults.Collector();
     private long withoutNews;
 
     /// What is searched.
@@ -51,6 +54,7 @@ public final class Search implements Planner {
     /// @param budget after how long it begins no more runs
     /// @param recheck the share of runs that are made twice and compared
     /// @param timeout how much real time each run may take
+    /// @param isGuided whether runs are planned from the feedback of earlier ones
     public record Plan(
             Scenario scenario,
             List<String> classPath,
@@ -60,9 +64,10 @@ public final class Search implements Planner {
             OptionalLong stable,
             Optional<Duration> budget,
             Probability recheck,
-            Optional<Duration> timeout) {
+            Optional<Duration> timeout,
+            boolean isGuided) {
 
-        /// A search whose runs may take any time.
+        /// An unguided search whose runs may take any time.
         public Plan(
                 Scenario scenario,
                 List<String> classPath,
@@ -81,13 +86,16 @@ public final class Search implements Planner {
                     stable,
                     budget,
                     recheck,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
         }
 
         /// What the folder of the search keeps of it: all that its runs depend on, but for their
-        /// seeds.
+        /// seeds. Guided runs depend on all seeds from the first.
         public String text(String version) {
-            return "# by faultline " + version + "\n" + ScenarioWriter.write(scenario);
+            var guidance =
+                    isGuided ? "# guided from seed " + seeds.ranges().getFirst().from() + "\n" : "";
+            return "# by faultline " + version + "\n" + guidance + ScenarioWriter.write(scenario);
         }
     }
 
@@ -100,6 +108,10 @@ public final class Search implements Planner {
         this.plan = plan;
         this.baseline = baseline;
         this.text = ScenarioWriter.write(plan.scenario());
+        this.rounds =
+                Optional.of(plan)
+                        .filter(Plan::isGuided)
+                        .map(it -> new GuidedRounds(it.scenario(), it.seeds()));
     }
 
     public Plan plan() {
@@ -142,6 +154,10 @@ public final class Search implements Planner {
         return baseline.filter(it -> !it.isViolation()).isPresent();
     }
 
+    synchronized Optional<GuidedResults> guided() {
+        return rounds.map(_ -> guided.results());
+    }
+
     Optional<Baseline> baseline() {
         return baseline;
     }
@@ -161,32 +177,46 @@ public final class Search implements Planner {
         if (isPlanned || isPointless()) {
             return List.of();
         }
+        if (rounds.isPresent()) {
+            return rounds.get().next().entrySet().stream()
+                    .map(it -> task(it.getKey(), it.getValue()))
+                    .toList();
+        }
         isPlanned = true;
         return () ->
-                StreamSupport.stream(plan.seeds().spliterator(), false).map(this::task).iterator();
+                StreamSupport.stream(plan.seeds().spliterator(), false)
+                        .map(seed -> task(seed, text, Optional.empty()))
+                        .iterator();
     }
 
-    private Task task(long seed) {
+    private Task task(long seed, GuidedPlan run) {
+        return task(
+                seed,
+                ScenarioWriter.write(run.applyTo(plan.scenario())),
+                Optional.of(new Task.Guided(run.settings())));
+    }
+
+    private Task task(long seed, String scenario, Optional<Task.Guided> guidance) {
         boolean twice = Task.isSampled(seed, plan.recheck());
         return new Task(
                 0,
-                text,
+                scenario,
                 plan.classPath(),
                 plan.replay(),
                 seed,
                 twice,
                 Alteration.NONE,
-                Optional.of(new Task.InSearch(plan.timeout().map(Duration::toMillis))));
+                Optional.of(new Task.InSearch(plan.timeout().map(Duration::toMillis), guidance)));
     }
 
     @Override
     public synchronized Optional<Ending> learn(Supplier<RunRecord> run) {
         var record = run.get();
         var brought = News.of(record, summary);
-        if (brought.isNothing()) {
-            withoutNews++;
-        } else {
-            withoutNews = 0;
+        rounds.ifPresent(it -> it.learn(record));
+        boolean coversMore = guided.add(record, summary);
+        withoutNews = brought.isNothing() && !coversMore ? withoutNews + 1 : 0;
+        if (!brought.isNothing()) {
             news.add(brought);
         }
         if (!record.signature().isClean()) {

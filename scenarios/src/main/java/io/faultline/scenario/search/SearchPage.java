@@ -2,6 +2,7 @@ package io.faultline.scenario.search;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
+import io.faultline.report.chart.CoverageCurve;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Baseline;
@@ -65,8 +66,13 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         assertions(html);
         found(html);
         new SpreadTables(report.summary()).write(html);
-        coverage(html);
-        growth(html);
+        report.guided()
+                .ifPresentOrElse(
+                        it -> features(it, html),
+                        () -> {
+                            coverage(html);
+                            growth(html);
+                        });
         if (howFar.isEmpty()) {
             html.raw("<p class=\"note\">In this directory, <code>summary.json</code> contains ");
             html.raw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
@@ -269,7 +275,15 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.raw("<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
         }
         var run = report.replay(group.seed());
-        CampaignHtml.command("Reproduce", run, html);
+        boolean hasFile = report.guided().isPresent() && howFar.isEmpty();
+        if (hasFile) {
+            var file = GuidedScenarios.file(group.seed());
+            html.raw(
+                    "<p>To reproduce or shrink it, pass <a href=\"" + file + "\">" + file + "</a>");
+            html.raw(" to <code>faultline run</code> or <code>faultline shrink</code>.</p>\n");
+        } else {
+            CampaignHtml.command("Reproduce", run, html);
+        }
         var shrunk = report.shrunk().get(entry.getKey());
         if (shrunk != null) {
             html.raw("<p>The smallest scenario with the same failure needs ");
@@ -278,7 +292,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.raw(SearchReport.folder(group.seed()) + "/" + ShrinkPage.NAME);
             html.raw("\">see what was removed</a>.</p>\n");
             CampaignHtml.text("Smallest scenario", shrunk.yaml(), html);
-        } else if (report.firstFailures().containsKey(entry.getKey())) {
+        } else if (!hasFile && report.firstFailures().containsKey(entry.getKey())) {
             CampaignHtml.command("Shrink", instead(run, "shrink"), html);
         }
         html.raw("</div>\n");
@@ -287,6 +301,20 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     /// The same run given to another command.
     private static String instead(String run, String command) {
         return run.replaceFirst("^(\\S+) run ", "$1 " + command + " ");
+    }
+
+    private void features(GuidedResults guided, Html html) {
+        long runs = report.summary().runs();
+        var features = new TreeMap<Long, Long>();
+        guided.growth().forEach(step -> features.put(step.runs(), step.features()));
+        CampaignHtml.section("Coverage by number of runs", html);
+        html.raw("<figure class=\"card\"><figcaption>");
+        html.element("p", capital(guided.sentence(runs)) + ".");
+        html.raw("</figcaption>" + new CoverageCurve(features, runs).svg());
+        html.raw(
+                "<p class=\"note\">A feature is a kind of log line, file operation or connection,");
+        html.raw(" or two of these in succession. While the curve rises, more runs are likely to");
+        html.raw(" reach new behaviour.</p></figure>\n");
     }
 
     private void coverage(Html html) {

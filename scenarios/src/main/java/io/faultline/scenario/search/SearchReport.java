@@ -6,12 +6,15 @@ import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.text.ShellWords;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Swarm;
 import io.faultline.scenario.campaign.Baseline;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Confidence;
+import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.LatencyLog;
 import io.faultline.scenario.campaign.MadeBy;
 import io.faultline.scenario.campaign.RunRecord;
@@ -19,6 +22,7 @@ import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.ShrinkReport;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,6 +47,7 @@ import java.util.TreeSet;
 /// @param shrunk what the first run of each signature was shrunk to, if that was asked for
 /// @param failingSeeds the seeds of each signature
 /// @param baseline the failure of a run without faults, if any
+/// @param guided present for a guided search
 public record SearchReport(
         Search.Plan plan,
         Summary summary,
@@ -51,7 +56,8 @@ public record SearchReport(
         String version,
         SortedMap<String, ShrinkReport> shrunk,
         SortedMap<String, Seeds> failingSeeds,
-        Optional<Baseline> baseline) {
+        Optional<Baseline> baseline,
+        Optional<GuidedResults> guided) {
 
     /// Goes up when a reader of the file could break.
     public static final int SCHEMA_VERSION = 1;
@@ -86,7 +92,8 @@ public record SearchReport(
                 version,
                 new TreeMap<>(),
                 search.seeds(),
-                search.baseline());
+                search.baseline(),
+                search.guided());
     }
 
     /// The exit code of the search. A violation without faults counts even if no seed shows it.
@@ -139,11 +146,14 @@ public record SearchReport(
     }
 
     /// The share of seeds that fail, at a confidence of 95 %; nothing where the search ended
-    /// because of what it had found, since that biases it, found nothing conclusive, or had the
-    /// same run again and again.
+    /// because of what it had found or was guided, since that biases it, found nothing conclusive,
+    /// or had the same run again and again.
     public Optional<Confidence> failureProbability() {
         long conclusive = summary.runs() - summary.runs(2);
-        boolean unbiased = ending != Campaign.Ending.FAILURES && ending != Campaign.Ending.STABLE;
+        boolean unbiased =
+                guided.isEmpty()
+                        && ending != Campaign.Ending.FAILURES
+                        && ending != Campaign.Ending.STABLE;
         return unbiased && conclusive > 0 && !summary.isOneRun()
                 ? Optional.of(Confidence.ofShare(summary.failures(), conclusive))
                 : Optional.empty();
@@ -192,8 +202,30 @@ public record SearchReport(
         return folder(seed) + "/shrunk.yaml";
     }
 
+    /// The command that repeats a reported run.
     String replay(long seed) {
-        return plan.replay() + " --seed " + seed;
+        return plan.replay()
+                + guided.map(it -> Guidance.arguments(it.settings().get(seed)))
+                        .orElse(" --seed " + seed);
+    }
+
+    /// The line that says how to repeat a run that is not clean.
+    private String reproduction(long seed, Optional<Path> directory) {
+        if (guided.isEmpty()) {
+            return "reproduce: " + replay(seed);
+        }
+        var file = GuidedScenarios.file(seed);
+        return directory
+                .map(it ->
+                        "reproduce: ./faultline run "
+                                + ShellWords.quoted(it.resolve(file).toString()))
+                .orElse("scenario:  " + file);
+    }
+
+    /// The scenario of a reported run.
+    Scenario scenario(long seed) {
+        return guided.map(it -> GuidedScenarios.apply(plan.scenario(), it.settings().get(seed)))
+                .orElseGet(() -> plan.scenario().withSeed(seed));
     }
 
     /// All latencies, over all seeds.
@@ -212,35 +244,38 @@ public record SearchReport(
                         .with("vacuous", summary.vacuous())
                         .with("madeTwice", summary.twice())
                         .with("notRepeatable", summary.runs(RunRecord.NOT_REPEATABLE));
-        return new JsonObject()
-                .with("schemaVersion", SCHEMA_VERSION)
-                .with("version", version)
-                .with("scenario", plan.scenario().name())
-                .with("seeds", plan.seeds().toString())
-                .with("ended", ending)
-                .with("passed", exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
-                .with("exitCode", exitCode())
-                .with("runs", runs)
-                .with("impact", summary.impact().json())
-                .with("groups", groups().stream().map(it -> json(it.getKey(), it.getValue())))
-                .with("found", found().stream().map(it -> json(it.getKey(), it.getValue())))
-                .with("assertions", summary.assertions().json())
-                .with(
-                        "failureProbability",
-                        failureProbability()
-                                .map(it ->
-                                        new JsonObject()
-                                                .with("confidence", 0.95)
-                                                .with("low", it.low())
-                                                .with("high", it.high())))
-                .with(
-                        "coverage",
-                        new JsonObject()
-                                .with("runs", summary.coverage().runs())
-                                .with("never", neverHitTogether()))
-                .with("metrics", JsonResult.measurements(summary.measurements()))
-                .with("withoutFaults", baseline.map(SearchReport::json))
-                .text();
+        var json =
+                new JsonObject()
+                        .with("schemaVersion", SCHEMA_VERSION)
+                        .with("version", version)
+                        .with("scenario", plan.scenario().name())
+                        .with("seeds", plan.seeds().toString())
+                        .with("ended", ending)
+                        .with("passed", exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
+                        .with("exitCode", exitCode())
+                        .with("runs", runs)
+                        .with("impact", summary.impact().json())
+                        .with(
+                                "groups",
+                                groups().stream().map(it -> json(it.getKey(), it.getValue())))
+                        .with("found", found().stream().map(it -> json(it.getKey(), it.getValue())))
+                        .with("assertions", summary.assertions().json())
+                        .with(
+                                "failureProbability",
+                                failureProbability()
+                                        .map(it ->
+                                                new JsonObject()
+                                                        .with("confidence", 0.95)
+                                                        .with("low", it.low())
+                                                        .with("high", it.high())))
+                        .with(
+                                "coverage",
+                                new JsonObject()
+                                        .with("runs", summary.coverage().runs())
+                                        .with("never", neverHitTogether()))
+                        .with("metrics", JsonResult.measurements(summary.measurements()))
+                        .with("withoutFaults", baseline.map(SearchReport::json));
+        return guided.map(it -> json.with("guided", it.json())).orElse(json).text();
     }
 
     private static JsonObject json(Baseline baseline) {
@@ -249,18 +284,20 @@ public record SearchReport(
 
     private JsonObject json(String signature, Summary.Group group) {
         var smallest = Optional.ofNullable(shrunk.get(signature));
-        return new JsonObject()
-                .with("signature", signature)
-                .with("count", group.count())
-                .with("exitCode", group.exitCode())
-                .with("firstSeed", group.seed())
-                .with("firstSeedText", Long.toString(group.seed()))
-                .with("seeds", failingSeeds.get(signature).toString())
-                .with("fingerprint", group.fingerprint())
-                .with("findings", group.findings())
-                .with("replay", replay(group.seed()))
-                .with("shrunk", smallest.map(_ -> file(group.seed())))
-                .with("needed", smallest.map(ShrinkReport::line));
+        var json =
+                new JsonObject()
+                        .with("signature", signature)
+                        .with("count", group.count())
+                        .with("exitCode", group.exitCode())
+                        .with("firstSeed", group.seed())
+                        .with("firstSeedText", Long.toString(group.seed()))
+                        .with("seeds", failingSeeds.get(signature).toString())
+                        .with("fingerprint", group.fingerprint())
+                        .with("findings", group.findings())
+                        .with("replay", replay(group.seed()))
+                        .with("shrunk", smallest.map(_ -> file(group.seed())))
+                        .with("needed", smallest.map(ShrinkReport::line));
+        return guided.isEmpty() ? json : json.with("scenario", GuidedScenarios.file(group.seed()));
     }
 
     private JsonObject json(String name, Summary.Seen seen) {
@@ -275,6 +312,12 @@ public record SearchReport(
 
     /// It on one screen, unless there are many groups.
     public String text() {
+        return text(Optional.empty());
+    }
+
+    /// @param directory that of the search, for commands that name its files; the stored summary
+    ///   does not depend on it
+    public String text(Optional<Path> directory) {
         var lines = new ArrayList<String>();
         lines.add(headline().word() + "  " + headline().rest());
         lines.add("");
@@ -301,6 +344,7 @@ public record SearchReport(
                                 ? "; the first failure of each kind was rerun in a fresh JVM"
                                 : ""));
         summary.assertions().sentence().ifPresent(it -> lines.add("assertions     " + it));
+        guided.ifPresent(it -> lines.add("coverage       " + it.sentence(summary.runs())));
         lines.add("failure rate   " + probability());
         if (!neverHitTogether().isEmpty()) {
             lines.add("never overlapped: " + apart());
@@ -331,7 +375,7 @@ public record SearchReport(
             if (group.count() > 1) {
                 lines.add("    seeds:     " + seedList(entry.getKey()));
             }
-            lines.add("    reproduce: " + replay(group.seed()));
+            lines.add("    " + reproduction(group.seed(), directory));
             if (shrunk.containsKey(entry.getKey())) {
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
                 lines.add("    shrunk:    " + file(group.seed()));
@@ -437,6 +481,9 @@ public record SearchReport(
     }
 
     String probability() {
+        if (guided.isPresent()) {
+            return "not estimated, because guided runs are not independent";
+        }
         return failureProbability()
                 .map(this::interval)
                 .orElse(

@@ -46,7 +46,8 @@ public record Shrinks(LocalEngine engine, Duration budget) {
                 report.version(),
                 all,
                 report.failingSeeds(),
-                report.baseline());
+                report.baseline(),
+                report.guided());
     }
 
     private Optional<Shrink.Shrunk> shrink(
@@ -56,10 +57,7 @@ public record Shrinks(LocalEngine engine, Duration budget) {
         return share <= 0
                 ? Optional.empty()
                 : Shrink.of(
-                        report.plan().scenario().withSeed(seed),
-                        engine,
-                        1,
-                        () -> System.nanoTime() - begin >= share);
+                        report.scenario(seed), engine, 1, () -> System.nanoTime() - begin >= share);
     }
 
     private static <T> T result(Future<T> future) {

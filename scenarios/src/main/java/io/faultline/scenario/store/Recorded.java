@@ -5,6 +5,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.MadeBy;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
@@ -16,6 +17,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A run that was made before: what it was a run of, and what is known of how it went.
@@ -26,13 +28,15 @@ import java.util.Optional;
 /// @param answer its verdict, if that was written down
 /// @param known the seeds of the runs that were written down
 /// @param madeBy the version that wrote them down
+/// @param settings how the run differed from the scenario, if a guided search planned it
 public record Recorded(
         Path scenario,
         long seed,
         Optional<String> fingerprint,
         Optional<Answer> answer,
         Seeds known,
-        MadeBy madeBy) {
+        MadeBy madeBy,
+        Map<String, String> settings) {
 
     static final String RESULT = "result.json";
     private static final int FEW = 8;
@@ -71,14 +75,19 @@ public record Recorded(
                                                     .map(range -> Long.toString(range.from()))
                                                     .orElse("1")));
             var run = RunLog.find(runs, wanted);
+            var settings =
+                    run.flatMap(RunRecord::guidance)
+                            .<Map<String, String>>map(Guidance::settings)
+                            .orElse(Map.of());
             return Optional.of(
                     new Recorded(
                             scenario,
-                            wanted,
+                            settings.isEmpty() ? wanted : Long.parseLong(settings.get("seed")),
                             run.map(RunRecord::fingerprint),
                             run.map(RunRecord::answer),
                             known,
-                            new CampaignFolder(folder, CampaignFolder.Kind.SEARCH).madeBy()));
+                            new CampaignFolder(folder, CampaignFolder.Kind.SEARCH).madeBy(),
+                            settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -97,7 +106,8 @@ public record Recorded(
                     Optional.of(fields.text("fingerprint")).filter(_ -> isMeant),
                     Optional.of(answer).filter(_ -> isMeant),
                     Seeds.of(List.of(recorded)),
-                    MadeBy.read(fields.text("version")));
+                    MadeBy.read(fields.text("version")),
+                    Map.of());
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new DamagedResults(result, "not a valid run result");
         }

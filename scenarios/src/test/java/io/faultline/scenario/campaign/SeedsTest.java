@@ -71,6 +71,17 @@ class SeedsTest {
                 .hasMessageContaining("must be between 1 and 3; got 4");
     }
 
+    @Test
+    void partsCanTakeTurnsInBlocks() {
+        var seeds = Seeds.parse("11..21");
+        var second = seeds.part(2, 2).inBlocksOf(3);
+
+        assertThat(seeds.part(1, 2).inBlocksOf(3)).containsExactly(11L, 12L, 13L, 17L, 18L, 19L);
+        assertThat(second).containsExactly(14L, 15L, 16L, 20L, 21L);
+        assertThat(second.count()).isEqualTo(5);
+        assertThat(seeds).filteredOn(second::contains).containsExactlyElementsOf(second);
+    }
+
     private static long size(Seeds seeds) {
         long size = 0;
         for (long _ : seeds) {

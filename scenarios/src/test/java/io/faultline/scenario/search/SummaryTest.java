@@ -167,6 +167,7 @@ class SummaryTest {
                         "test",
                         new TreeMap<>(),
                         seeds,
+                        Optional.empty(),
                         Optional.empty())
                 .json();
     }
@@ -201,6 +202,7 @@ class SummaryTest {
                 code == 2 && random.nextBoolean(),
                 random.nextBoolean(),
                 SearchAssertions.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -158,6 +158,7 @@ class ContrastTest {
                 false,
                 false,
                 SearchAssertions.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -133,6 +133,7 @@ class TuningTest {
                 false,
                 false,
                 new SearchAssertions(new TreeMap<>()),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -1,0 +1,53 @@
+package io.faultline.report.chart;
+
+import org.jfree.chart.axis.ValueAxis;
+import org.jfree.chart.renderer.xy.XYStepRenderer;
+import org.jfree.chart.ui.RectangleInsets;
+import org.jfree.data.xy.XYSeries;
+import org.jfree.data.xy.XYSeriesCollection;
+
+import java.awt.BasicStroke;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Plots the coverage of a search against the number of its runs.
+///
+/// @param features the coverage after each run that increased it, by the number of runs
+/// @param runs the number of all runs
+public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
+
+    private static final int WIDTH = 420;
+    private static final int HEIGHT = 220;
+    private static final int LINES = 5;
+    private static final double MARGIN = 1.06;
+
+    public CoverageCurve {
+        features = Collections.unmodifiableSortedMap(new TreeMap<>(features));
+    }
+
+    /// The figure as an `svg` element.
+    public String svg() {
+        var line = new XYSeries("coverage");
+        line.add(0, 0);
+        features.forEach(line::add);
+        double most = line.getMaxY();
+        line.add(runs, most);
+        var renderer = new XYStepRenderer();
+        renderer.setSeriesStroke(0, new BasicStroke(2));
+        renderer.setSeriesPaint(0, Tradeoff.Role.FRONT.ink().paint());
+        var plot = Axes.plot(axis(runs), axis(most));
+        plot.setRangeGridlinesVisible(true);
+        plot.setInsets(new RectangleInsets(8, 0, 0, 8));
+        plot.setDataset(new XYSeriesCollection(line));
+        plot.setRenderer(renderer);
+        return FigureGraphics.svg("Features covered, by number of runs", plot, WIDTH, HEIGHT);
+    }
+
+    private static ValueAxis axis(double most) {
+        double top = Math.max(LINES, most) * MARGIN;
+        var axis = Axes.labelled(0, top, Axes.steps(0, top, LINES, Scale.NUMBER), Ink.MUTED);
+        axis.setInverted(false);
+        return axis;
+    }
+}

@@ -1,0 +1,107 @@
+package io.faultline.scenario;
+
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.model.Changed;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.ConnectionBlackhole;
+import io.faultline.model.fault.ConnectionDelay;
+import io.faultline.model.fault.ConnectionReset;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.Kill;
+import io.faultline.model.fault.Mode;
+import io.faultline.model.fault.NamedRole;
+import io.faultline.model.fault.Selector;
+import io.faultline.scenario.format.Names;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Samples single faults within the limits of a scenario's [Swarm], for a planner that chooses
+/// their times and victims itself.
+public final class FaultSampler {
+
+    /// Added to the default kinds. A swarm omits them only to keep the plans of released seeds.
+    private static final List<Class<? extends Fault>> FURTHER_KINDS =
+            List.of(
+                    Kill.class,
+                    ConnectionReset.class,
+                    ConnectionBlackhole.class,
+                    ConnectionDelay.class);
+
+    private final Scenario scenario;
+    private final Swarm swarm;
+    private final ProgramTargets targets;
+
+    private FaultSampler(Scenario scenario, Swarm swarm, ProgramTargets targets) {
+        this.scenario = scenario;
+        this.swarm = swarm;
+        this.targets = targets;
+    }
+
+    /// Empty unless the scenario generates faults for programs.
+    public static Optional<FaultSampler> of(Scenario scenario) {
+        return ProgramTargets.of(scenario)
+                .filter(it -> !it.nodes().isEmpty() && scenario.swarm().orElseThrow().faults() > 0)
+                .map(it -> new FaultSampler(scenario, scenario.swarm().orElseThrow(), it));
+    }
+
+    /// The maximum number of generated entries in a plan.
+    public int limit() {
+        return swarm.faults();
+    }
+
+    /// The hosts that faults may name.
+    public List<NodeId> targets() {
+        return targets.nodes();
+    }
+
+    /// The kinds that may be sampled.
+    public List<String> kinds() {
+        var further =
+                FURTHER_KINDS.stream()
+                        .filter(kind -> swarm.kinds().isEmpty() && targets.admitsKind(kind))
+                        .map(Kind::name)
+                        .filter(kind -> !swarm.without().contains(kind));
+        return Stream.concat(swarm.permitted(scenario).stream(), further).toList();
+    }
+
+    /// Whether a fault of this kind takes its victims out of service, whatever they do.
+    public static boolean isOutage(String kind) {
+        return Swarm.ALWAYS_EFFECTIVE.contains(kind);
+    }
+
+    /// The scenario's own faults in a run with this seed.
+    public List<PlannedFault> ownFaults(long seed) {
+        return swarm.own(scenario.withSeed(seed));
+    }
+
+    /// The names of the scenario's roles.
+    public List<String> roles() {
+        return scenario.roles().map(it -> List.copyOf(it.rules().keySet())).orElse(List.of());
+    }
+
+    /// An outage of one target that has a role when it starts. Other faults stay as they are.
+    public Fault aimedAt(String role, Fault fault) {
+        var holder =
+                Changed.in(
+                        Selector.of(targets()),
+                        "role",
+                        Optional.of(new NamedRole(role)),
+                        "mode",
+                        Optional.of(Mode.ONE));
+        return isOutage(Kind.name(fault))
+                ? (Fault) Changed.in((Record) fault, "nodes", holder)
+                : fault;
+    }
+
+    /// A fault with random settings; empty if this kind cannot strike these victims.
+    ///
+    /// @param strength a fraction of the swarm's maximum
+    public Optional<Fault> sample(
+            String kind, List<NodeId> victims, double strength, RandomStream random) {
+        return new Draw(scenario, strength * swarm.strength().value(), random)
+                .fault(Names.kinds(Fault.class).get(kind), victims);
+    }
+}

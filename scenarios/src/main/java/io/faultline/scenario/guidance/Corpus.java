@@ -1,0 +1,119 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.scenario.guidance.Feedback.Moment;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+
+/// The plans that reached new coverage, and the triggers that are known. It favours rare coverage,
+/// and the triggers at which the fewest faults have been aimed.
+final class Corpus {
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final Map<Integer, Integer> runsWithFeature = new HashMap<>(); // never iterated
+    private final Map<Trigger, Usage> triggers = new LinkedHashMap<>();
+    private int runs;
+
+    private static final class Entry {
+        private final GuidedPlan plan;
+        private final Feedback feedback;
+        private int variations;
+
+        Entry(GuidedPlan plan, Feedback feedback) {
+            this.plan = plan;
+            this.feedback = feedback;
+        }
+    }
+
+    private static final class Usage {
+        private final SortedSet<String> hosts = new TreeSet<>();
+        private int runs;
+        private int aims;
+    }
+
+    /// A moment of an earlier run, from which a new run takes another course.
+    record Branch(GuidedPlan plan, Moment moment) {}
+
+    /// @param plan empty if the run must not be varied
+    void add(Optional<GuidedPlan> plan, Feedback feedback) {
+        runs++;
+        boolean isNew = false;
+        for (int feature : feedback.features()) {
+            isNew |= runsWithFeature.merge(feature, 1, Integer::sum) == 1;
+        }
+        for (var moment : feedback.moments()) {
+            triggers.computeIfAbsent(moment.trigger(), _ -> new Usage()).hosts.add(moment.host());
+        }
+        feedback.moments().stream()
+                .map(Moment::trigger)
+                .distinct()
+                .forEach(trigger -> triggers.get(trigger).runs++);
+        if (isNew && plan.isPresent() && !feedback.moments().isEmpty()) {
+            entries.add(new Entry(plan.get(), feedback));
+        }
+    }
+
+    /// The hosts on which a trigger has occurred.
+    List<String> hosts(Trigger trigger) {
+        return List.copyOf(triggers.get(trigger).hosts);
+    }
+
+    /// Chooses a trigger for a new run. It should be likely to occur there.
+    Optional<Trigger> chooseTrigger(Dice dice) {
+        return choose(List.copyOf(triggers.keySet()), usage -> (double) usage.runs / runs, dice);
+    }
+
+    /// Chooses a moment to replay. Its trigger should be rare, since new runs reach the others.
+    Optional<Branch> chooseBranch(Predicate<Branch> isUsable, Dice dice) {
+        if (entries.isEmpty()) {
+            return Optional.empty();
+        }
+        Entry entry =
+                dice.weighted(entries, (Entry it) -> rarity(it.feedback) / (1 + it.variations));
+        entry.variations++;
+        var usable =
+                entry.feedback.moments().stream()
+                        .filter(moment -> isUsable.test(new Branch(entry.plan, moment)))
+                        .toList();
+        return choose(
+                        usable.stream().map(Moment::trigger).distinct().toList(),
+                        it -> 1.0 / it.runs,
+                        dice)
+                .map(trigger -> usable.stream().filter(it -> it.trigger().equals(trigger)).toList())
+                .map(moments -> new Branch(entry.plan, dice.any(moments)));
+    }
+
+    /// A group is chosen first, so that verbose logs do not crowd out files and sockets.
+    private Optional<Trigger> choose(
+            List<Trigger> candidates, ToDoubleFunction<Usage> merit, Dice dice) {
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        ToDoubleFunction<Trigger> weight =
+                it -> merit.applyAsDouble(triggers.get(it)) / (1 + triggers.get(it).aims);
+        var groups = new LinkedHashMap<String, List<Trigger>>();
+        candidates.forEach(
+                it -> groups.computeIfAbsent(it.source().group(), _ -> new ArrayList<>()).add(it));
+        var group = dice.weighted(List.copyOf(groups.values()), it -> StrictMath.sqrt(it.size()));
+        var chosen = dice.weighted(group, weight);
+        triggers.get(chosen).aims++;
+        return Optional.of(chosen);
+    }
+
+    private double rarity(Feedback feedback) {
+        double sum = 0;
+        for (int feature : feedback.features()) {
+            double seen = runsWithFeature.get(feature);
+            sum += 1 / (seen * seen);
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,131 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.SystemCallObserved;
+import io.faultline.scenario.Phases;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// What a guided search learns from one run.
+///
+/// @param features hashes of the triggers that occurred, and of each two that a process first
+///   reached in succession. The pairs distinguish paths through recovery
+/// @param moments a sample of the occurrences of triggers during chaos
+public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
+
+    /// These bound the size of a run's record.
+    private static final int MAX_FEATURES = 2000;
+
+    private static final int TRIGGERS_PER_SOURCE = 24;
+    private static final int MOMENTS_PER_TRIGGER = 3;
+
+    /// Lines that a host prints within this many nanoseconds are equivalent targets.
+    private static final long BURST = 200_000;
+
+    /// An occurrence of a trigger.
+    ///
+    /// @param at from the start of chaos
+    public record Moment(Trigger trigger, String host, Duration at) {}
+
+    public Feedback {
+        features = Collections.unmodifiableSortedSet(new TreeSet<>(features));
+        moments = List.copyOf(moments);
+    }
+
+    /// @param phases as they were in the run
+    public static Feedback of(Trace trace, Phases phases) {
+        var kinds = new ArrayList<Class<?>>(List.of(ProgramStarted.class));
+        Arrays.stream(Trigger.Source.values()).forEach(source -> kinds.add(source.kind()));
+        var reader = new Reader(phases);
+        trace.only(kinds).forEach(reader::read);
+        return new Feedback(reader.features, reader.sample());
+    }
+
+    private static final class Reader {
+        private final Phases phases;
+        private final SortedSet<Integer> features = new TreeSet<>();
+        private final Map<Trigger, List<Moment>> moments = new LinkedHashMap<>();
+        private final Map<String, Life> lives = new HashMap<>(); // looked up, never iterated
+
+        /// One process, from its start.
+        private static final class Life {
+            private final Set<Trigger> reached = new HashSet<>(); // looked up, never iterated
+            private long printed = -BURST;
+            private int latest;
+        }
+
+        Reader(Phases phases) {
+            this.phases = phases;
+        }
+
+        void read(Trace.Entry entry) {
+            if (entry.what() instanceof ProgramStarted) {
+                lives.remove(entry.actor());
+                return;
+            }
+            var host =
+                    entry.what() instanceof SystemCallObserved call
+                            ? call.node().name()
+                            : entry.actor();
+            Trigger.of(entry.what()).ifPresent(trigger -> add(trigger, host, entry.time()));
+        }
+
+        private void add(Trigger trigger, String host, SimTime time) {
+            var life = lives.computeIfAbsent(host, _ -> new Life());
+            if (features.size() < MAX_FEATURES && life.reached.add(trigger)) {
+                features.add(trigger.fingerprint());
+                features.add(1_000_003 * life.latest ^ trigger.fingerprint());
+                life.latest = trigger.fingerprint();
+            }
+            if (trigger.source() == Trigger.Source.PRINTED) {
+                if (time.nanos() - life.printed < BURST) {
+                    return;
+                }
+                life.printed = time.nanos();
+            }
+            var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
+            if (!at.isNegative() && at.compareTo(phases.chaos()) < 0) {
+                moments.computeIfAbsent(trigger, _ -> new ArrayList<>())
+                        .add(new Moment(trigger, host, at));
+            }
+        }
+
+        List<Moment> sample() {
+            var sample = new ArrayList<Moment>();
+            for (var source : Trigger.Source.values()) {
+                var found =
+                        moments.values().stream()
+                                .filter(it -> it.getFirst().trigger().source() == source)
+                                .sorted(Comparator.comparingInt(List::size))
+                                .toList();
+                spread(found, TRIGGERS_PER_SOURCE)
+                        .forEach(it -> sample.addAll(spread(it, MOMENTS_PER_TRIGGER)));
+            }
+            return sample;
+        }
+
+        /// At most so many items, at equal distances.
+        private static <T> List<T> spread(List<T> items, int most) {
+            int count = Math.min(most, items.size());
+            var chosen = new ArrayList<T>();
+            for (long i = 0; i < count; i++) {
+                chosen.add(items.get((int) ((2 * i + 1) * items.size() / (2L * count))));
+            }
+            return chosen;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.random.RandomStreams;
+import io.faultline.scenario.FaultSampler;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.guidance.Corpus.Branch;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Plans runs from the feedback of earlier ones. A plan is either new, or replays a run of the
+/// corpus up to a moment and continues with other faults. Both aim faults at known triggers.
+///
+/// Its plans depend only on the scenario, the seeds, and the order of the calls.
+public final class Guide {
+
+    /// The fraction of plans that vary an earlier one.
+    private static final double VARIATIONS = 0.3;
+
+    /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
+    /// start within this time after its moment, and times no new ones there.
+    private static final Duration LOOKAHEAD = Duration.ofMillis(1001);
+
+    /// Its multiples spread evenly, so any few consecutive seeds cover all tempos.
+    private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
+
+    private final FaultSampler sampler;
+    private final Duration chaos;
+    private final Corpus corpus = new Corpus();
+
+    /// @throws IllegalArgumentException if the guide does not [apply][#appliesTo]
+    public Guide(Scenario scenario) {
+        if (!appliesTo(scenario)) {
+            throw new IllegalArgumentException(
+                    scenario.name() + " generates no faults for programs");
+        }
+        this.sampler = FaultSampler.of(scenario).orElseThrow();
+        this.chaos = scenario.phases().chaos();
+    }
+
+    /// Whether a scenario generates faults for programs, and has time to inject them.
+    public static boolean appliesTo(Scenario scenario) {
+        return FaultSampler.of(scenario).isPresent() && scenario.phases().chaos().toMillis() > 0;
+    }
+
+    /// Takes in the result of a run.
+    ///
+    /// @param plan empty if the run must not be varied
+    public void learn(Optional<GuidedPlan> plan, Feedback feedback) {
+        corpus.add(plan, feedback);
+    }
+
+    /// The plan for a seed of the search.
+    public GuidedPlan plan(long seed) {
+        var dice = new Dice(new RandomStreams(seed).stream("guide"));
+        var builder = new PlanBuilder(sampler, chaos, (seed * GOLDEN_RATIO >>> 11) * 0x1p-53, dice);
+        var branch =
+                dice.chance(VARIATIONS)
+                        ? corpus.chooseBranch(it -> prefix(it).size() < sampler.limit(), dice)
+                        : Optional.<Branch>empty();
+        if (branch.isEmpty()) {
+            fill(builder, 0, sampler.limit(), dice);
+            return new GuidedPlan(seed, sampler.ownFaults(seed), builder.faults());
+        }
+        var parent = branch.get().plan();
+        var moment = branch.get().moment();
+        var faults = new ArrayList<>(prefix(branch.get()));
+        builder.addAimed(moment.trigger(), moment.host(), moment.at().toMillis());
+        fill(
+                builder,
+                moment.at().plus(LOOKAHEAD).toMillis() + 1,
+                sampler.limit() - faults.size(),
+                dice);
+        faults.addAll(builder.faults());
+        return new GuidedPlan(parent.seed(), parent.own(), faults);
+    }
+
+    /// The faults of a plan up to the last one that can affect the run before the moment.
+    private static List<PlannedFault> prefix(Branch branch) {
+        var faults = branch.plan().generated();
+        var horizon = branch.moment().at().plus(LOOKAHEAD);
+        int count = faults.size();
+        while (count > 0 && faults.get(count - 1).earliest().compareTo(horizon) > 0) {
+            count--;
+        }
+        return faults.subList(0, count);
+    }
+
+    /// Fills a plan up to a limit: up to half with aimed faults, and the rest with timed ones.
+    private void fill(PlanBuilder builder, long from, int limit, Dice dice) {
+        long left = chaos.toMillis() - from;
+        int aimed =
+                left <= 0
+                        ? 0
+                        : (int) Math.round((limit - builder.size()) * dice.uniform(0.1, 0.45));
+        for (int i = 0; i < aimed; i++) {
+            corpus.chooseTrigger(dice)
+                    .ifPresent(trigger ->
+                            builder.addAimed(
+                                    trigger,
+                                    dice.any(corpus.hosts(trigger)),
+                                    from + (long) dice.uniform(0, 0.8 * left)));
+        }
+        builder.addTimed(from, limit - builder.size());
+    }
+}

@@ -1,0 +1,54 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.model.Changed;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.format.Parameters;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.YamlWriter;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/// How one run of a guided search differs from the searched scenario.
+///
+/// @param seed the seed of the run; a variation has that of the plan that it varies
+/// @param own the scenario's own faults
+/// @param generated roughly in order of their start, so that a prefix keeps its positions, and with
+///   them its random numbers
+public record GuidedPlan(long seed, List<PlannedFault> own, List<PlannedFault> generated) {
+
+    public GuidedPlan {
+        own = List.copyOf(own);
+        generated = List.copyOf(generated);
+    }
+
+    private List<PlannedFault> faults() {
+        return Stream.concat(own.stream(), generated.stream()).toList();
+    }
+
+    /// The scenario of the run, in which nothing is left to generate.
+    public Scenario applyTo(Scenario searched) {
+        return Changed.in(
+                searched.withSeed(seed),
+                "faults",
+                faults(),
+                "swarm",
+                Optional.empty(),
+                "observe",
+                Changed.in(searched.observe(), "systemCalls", Optional.of(true)));
+    }
+
+    /// The same changes, as `--set` takes them.
+    public SequencedMap<String, String> settings() {
+        var settings = new LinkedHashMap<String, String>();
+        settings.put("seed", Long.toString(seed));
+        settings.put("swarm", "null");
+        settings.put("observe.systemCalls", "true");
+        settings.put("faults", YamlWriter.flow(Parameters.protect(Unbinder.any(faults()))));
+        return settings;
+    }
+}

@@ -1,0 +1,252 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.random.Constant;
+import io.faultline.kernel.random.Distribution;
+import io.faultline.kernel.random.Uniform;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Fault;
+import io.faultline.scenario.During;
+import io.faultline.scenario.Every;
+import io.faultline.scenario.FaultSampler;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.format.Span;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Generates the faults of one plan. All times are milliseconds from the start of chaos.
+///
+/// A plan has a tempo, which is the typical length of its faults, and a load, which is the fraction
+/// of the targets that are down on average. Bounding the load keeps the system at work: one that
+/// has no quorum for most of a run shows little.
+final class PlanBuilder {
+
+    private static final double NANOS = 1e6;
+    private static final int ATTEMPTS = 8;
+
+    /// The fastest and slowest tempo, as fractions of chaos.
+    private static final double FASTEST = 1.0 / 60;
+
+    private static final double SLOWEST = 1.0 / 4;
+
+    private static final double LEAST_LOAD = 0.12;
+    private static final double MOST_LOAD = 0.4;
+
+    /// The load of a fault that is not an outage, relative to one that is.
+    private static final double DEGRADATION = 0.4;
+
+    /// The fraction of plans with one long outage, whose victim falls behind during the others.
+    private static final double LAGGARD = 0.5;
+
+    private static final int MAX_REPEATS = 4;
+    private static final long LONGEST_DELAY = 1000;
+
+    private final FaultSampler sampler;
+    private final Dice dice;
+    private final long chaos;
+    private final double tempo;
+    private final List<String> kinds;
+    private final List<PlannedFault> faults = new ArrayList<>();
+
+    private final List<Strike> strikes = new ArrayList<>();
+
+    /// One occurrence of a timed fault.
+    ///
+    /// @param down the hosts that it takes out of service
+    private record Strike(long from, long to, List<NodeId> down) {}
+
+    /// @param pace from 0 for the fastest tempo to 1 for the slowest
+    PlanBuilder(FaultSampler sampler, Duration chaos, double pace, Dice dice) {
+        this.sampler = sampler;
+        this.dice = dice;
+        this.chaos = chaos.toMillis();
+        this.tempo = Math.max(1, this.chaos * FASTEST * StrictMath.pow(SLOWEST / FASTEST, pace));
+        this.kinds = enabledKinds();
+    }
+
+    /// A random half, because one kind can mask another, but with an outage if any is allowed.
+    private List<String> enabledKinds() {
+        var all = sampler.kinds();
+        var enabled = new ArrayList<>(all.stream().filter(_ -> dice.chance(0.5)).toList());
+        if (enabled.stream().noneMatch(FaultSampler::isOutage)) {
+            enabled.add(dice.any(preferOutages(all)));
+        }
+        return enabled;
+    }
+
+    private static List<String> preferOutages(List<String> kinds) {
+        var outages = kinds.stream().filter(FaultSampler::isOutage).toList();
+        return outages.isEmpty() ? kinds : outages;
+    }
+
+    /// The faults so far, in order of their earliest start.
+    List<PlannedFault> faults() {
+        return faults.stream().sorted(Comparator.comparing(PlannedFault::earliest)).toList();
+    }
+
+    int size() {
+        return faults.size();
+    }
+
+    /// Adds up to `slots` timed faults after `from`. They repeat if the load needs more than that.
+    void addTimed(long from, int slots) {
+        long left = chaos - from;
+        if (left < 1 || slots < 1) {
+            return;
+        }
+        int limit = faults.size() + slots;
+        if (slots > 1 && dice.chance(LAGGARD)) {
+            long start = from + (long) dice.uniform(0, 0.6 * left);
+            addTimed(start, 1 + (long) dice.uniform(0.3 * left, left), 1, true);
+        }
+        double budget =
+                left
+                        * dice.logUniform(LEAST_LOAD, MOST_LOAD)
+                        * Math.max(2, sampler.targets().size());
+        int repeats = Math.clamp((long) Math.ceil(budget / (1.5 * tempo * slots)), 1, MAX_REPEATS);
+        for (int i = 0; i < slots && faults.size() < limit && budget > 0; i++) {
+            long length = length();
+            budget -=
+                    addTimed(
+                            start(from, length),
+                            length,
+                            length > 3 * tempo ? 1 : repeats,
+                            i == 0 || dice.chance(0.5));
+        }
+    }
+
+    /// @return the load that it adds, in milliseconds of one host's outage
+    private double addTimed(long start, long length, int repeats, boolean needsOutage) {
+        long period = length + (long) (tempo * dice.logUniform(0.5, 6)) + 1;
+        long times = Math.min(repeats, (chaos - start - 1) / period + 1);
+        long end = Math.min(chaos, start + (times - 1) * period + length);
+        var victims = victims(start);
+        var fault =
+                fault(victims, needsOutage).map(it -> length > 3 * tempo ? it : perhapsAtRole(it));
+        if (fault.isEmpty()) {
+            return 0;
+        }
+        faults.add(
+                times == 1
+                        ? new PlannedFault(new During(span(start, end)), fault.get())
+                        : new PlannedFault(
+                                new Every(Duration.ofMillis(period)),
+                                Optional.of(new Constant(length * NANOS)),
+                                Optional.empty(),
+                                Optional.of(span(start, end)),
+                                Optional.empty(),
+                                fault.get()));
+        boolean isOutage = FaultSampler.isOutage(Kind.name(fault.get()));
+        for (long at = start; at < end; at += period) {
+            strikes.add(new Strike(at, at + length, isOutage ? victims : List.of()));
+        }
+        return Math.min(times * length, end - start)
+                * victims.size()
+                * (isOutage ? 1 : DEGRADATION);
+    }
+
+    /// Mostly one host, and one that is up at that time.
+    private List<NodeId> victims(long time) {
+        var up = new ArrayList<>(sampler.targets());
+        strikes.stream()
+                .filter(it -> it.from <= time && time < it.to)
+                .forEach(it -> up.removeAll(it.down));
+        if (up.isEmpty()) {
+            return List.of(dice.any(sampler.targets()));
+        }
+        var first = dice.any(up);
+        boolean areSeveral = dice.chance(0.12);
+        return up.stream()
+                .filter(it -> it.equals(first) || areSeveral && dice.chance(0.6))
+                .toList();
+    }
+
+    /// The holder of a role is the most consequential victim, and a random choice rarely hits it.
+    private Fault perhapsAtRole(Fault fault) {
+        var roles = sampler.roles();
+        return roles.isEmpty() || !dice.chance(0.3)
+                ? fault
+                : sampler.aimedAt(dice.any(roles), fault);
+    }
+
+    /// Often shortly after the start or end of another fault; else anywhere.
+    private long start(long from, long length) {
+        if (!strikes.isEmpty() && dice.chance(0.3)) {
+            var other = dice.any(strikes);
+            long soon =
+                    (dice.chance(0.4) ? other.from : other.to)
+                            + (long) (tempo * dice.logUniform(0.01, 1));
+            if (soon >= from && soon < chaos - Math.min(length, tempo) / 2) {
+                return soon;
+            }
+        }
+        return (long) dice.uniform(from, Math.max(from, chaos - length / 2 - 1));
+    }
+
+    /// Mostly near the tempo, but brief and long faults occur in every plan.
+    private long length() {
+        double choice = dice.uniform(0, 1);
+        double length;
+        if (choice < 0.12) {
+            length = dice.logUniform(1, tempo);
+        } else if (choice < 0.22) {
+            length = dice.logUniform(tempo, chaos);
+        } else {
+            length = tempo * dice.logUniform(0.4, 2.5);
+        }
+        return Math.max(1, (long) length);
+    }
+
+    /// Adds a fault that follows a trigger on a host, from a time on.
+    void addAimed(Trigger trigger, String host, long from) {
+        int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
+        var victims = victims(new NodeId(host));
+        fault(victims, dice.chance(0.6))
+                .map(it -> victims.contains(new NodeId(host)) ? it : perhapsAtRole(it))
+                .ifPresent(fault ->
+                        faults.add(
+                                new PlannedFault(
+                                        trigger.on(host, delay()),
+                                        Optional.of(new Constant(length() * NANOS)),
+                                        Optional.empty(),
+                                        Optional.of(span(from, chaos)),
+                                        Optional.of(times),
+                                        fault)));
+    }
+
+    /// The host of the trigger, another one, or occasionally all.
+    private List<NodeId> victims(NodeId host) {
+        var targets = sampler.targets();
+        var others = targets.stream().filter(it -> !it.equals(host)).toList();
+        if (others.isEmpty() || others.size() < targets.size() && dice.chance(0.5)) {
+            return List.of(host);
+        }
+        return dice.chance(0.12) ? targets : List.of(dice.any(others));
+    }
+
+    private Distribution delay() {
+        return dice.chance(0.4)
+                ? new Constant(0)
+                : new Uniform(0, Math.round(dice.logUniform(1, LONGEST_DELAY)) * NANOS);
+    }
+
+    private Optional<Fault> fault(List<NodeId> victims, boolean isOutage) {
+        var choices = isOutage ? preferOutages(kinds) : kinds;
+        for (int i = 0; i < ATTEMPTS; i++) {
+            var fault =
+                    sampler.sample(dice.any(choices), victims, dice.uniform(0.3, 1), dice.random());
+            if (fault.isPresent()) {
+                return fault;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Span span(long from, long to) {
+        return new Span(Duration.ofMillis(from), Duration.ofMillis(to));
+    }
+}

@@ -1,0 +1,105 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.random.Distribution;
+import io.faultline.model.Sought;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.Observed;
+import io.faultline.model.observation.ProgramObserved.PortClosed;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.SystemCallObserved;
+import io.faultline.model.observation.SystemCallObserved.ConnectionOpened;
+import io.faultline.model.observation.SystemCallObserved.FileCreated;
+import io.faultline.model.observation.SystemCallObserved.FileDeleted;
+import io.faultline.model.observation.SystemCallObserved.FileRenamed;
+import io.faultline.model.observation.SystemCallObserved.FsyncFinished;
+import io.faultline.model.observation.SystemCallObserved.FsyncStarted;
+import io.faultline.scenario.After;
+import io.faultline.scenario.format.Pattern;
+
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/// A kind of event in a program, at which a fault can be aimed in any run and on any host.
+///
+/// @param detail a regular expression for a line or a file name, or a port
+public record Trigger(Source source, String detail) {
+
+    /// What a program does.
+    public enum Source {
+        PRINTED(Printed.class, "line"),
+        FILE_CREATED(FileCreated.class, "file"),
+        FILE_RENAMED(FileRenamed.class, "file"),
+        FILE_DELETED(FileDeleted.class, "file"),
+        FSYNC_STARTED(FsyncStarted.class, "file"),
+        FSYNC_FINISHED(FsyncFinished.class, "file"),
+        CONNECTION_OPENED(ConnectionOpened.class, "port"),
+        PORT_OPENED(PortOpened.class, "port"),
+        PORT_CLOSED(PortClosed.class, "port");
+
+        private final Class<? extends Observed> kind;
+        private final String field;
+
+        Source(Class<? extends Observed> kind, String field) {
+            this.kind = kind;
+            this.field = field;
+        }
+
+        Class<? extends Observed> kind() {
+            return kind;
+        }
+
+        /// Output, files or sockets.
+        String group() {
+            return field;
+        }
+    }
+
+    /// The trigger that an observation matches; empty if it has nothing constant to match.
+    static Optional<Trigger> of(Observation what) {
+        return switch (what) {
+            case Printed it -> Templates.line(it.line()).map(t -> new Trigger(Source.PRINTED, t));
+            case FileCreated it -> file(Source.FILE_CREATED, it.file());
+            case FileRenamed it -> file(Source.FILE_RENAMED, it.file());
+            case FileDeleted it -> file(Source.FILE_DELETED, it.file());
+            case FsyncStarted it -> file(Source.FSYNC_STARTED, it.file());
+            case FsyncFinished it -> file(Source.FSYNC_FINISHED, it.file());
+            case ConnectionOpened it -> port(Source.CONNECTION_OPENED, it.port());
+            case PortOpened it -> port(Source.PORT_OPENED, it.port());
+            case PortClosed it -> port(Source.PORT_CLOSED, it.port());
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Trigger> file(Source source, String name) {
+        return Optional.of(new Trigger(source, Templates.file(name)));
+    }
+
+    private static Optional<Trigger> port(Source source, int port) {
+        return Optional.of(new Trigger(source, Integer.toString(port)));
+    }
+
+    /// The schedule of a fault that follows this event on a host.
+    After on(String host, Distribution delay) {
+        var values = new LinkedHashMap<String, Object>();
+        values.put(
+                source.field,
+                "port".equals(source.field)
+                        ? Integer.valueOf(detail)
+                        : Sought.in("/" + detail + "/").orElseThrow());
+        boolean namesHost = SystemCallObserved.class.isAssignableFrom(source.kind);
+        if (namesHost) {
+            values.put("node", new NodeId(host));
+        }
+        return new After(
+                new Pattern<>(source.kind, values),
+                Optional.of(host).filter(_ -> !namesHost),
+                delay);
+    }
+
+    /// The same in every JVM, unlike the hash code of an enum.
+    int fingerprint() {
+        return 31 * detail.hashCode() + source.name().hashCode();
+    }
+}

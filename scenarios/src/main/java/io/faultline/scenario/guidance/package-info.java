@@ -1,0 +1,6 @@
+/// Plans the runs of a guided search from what earlier runs did.
+///
+/// Each run yields [io.faultline.scenario.guidance.Feedback]. The
+/// [io.faultline.scenario.guidance.Corpus] keeps the plans that reached new coverage, and the
+/// [io.faultline.scenario.guidance.Guide] derives further plans from them.
+package io.faultline.scenario.guidance;

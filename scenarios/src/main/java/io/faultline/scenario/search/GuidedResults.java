@@ -1,0 +1,89 @@
+package io.faultline.scenario.search;
+
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.campaign.Guidance;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.guidance.Feedback;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/// What a guided search has found beside its summary.
+///
+/// @param growth the runs that increased the coverage, in order
+/// @param settings by seed, for the runs that are not clean, and the first run of each other
+///   finding
+public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, String>> settings) {
+
+    /// The number of features that were covered after so many runs.
+    public record Step(long runs, long features) {}
+
+    public GuidedResults {
+        growth = List.copyOf(growth);
+        settings = Map.copyOf(settings); // looked up, never iterated
+    }
+
+    /// Collects the results, one run at a time.
+    static final class Collector {
+        private final Set<Integer> features = new HashSet<>(); // only counted
+        private final List<Step> growth = new ArrayList<>();
+        private final Map<Long, SequencedMap<String, String>> settings = new HashMap<>();
+
+        /// @param before the summary of the earlier runs
+        /// @return whether the run has increased the coverage
+        boolean add(RunRecord run, Summary before) {
+            boolean isReported =
+                    !run.signature().isClean()
+                            || !before.found().keySet().containsAll(run.found().keySet());
+            run.guidance()
+                    .filter(_ -> isReported)
+                    .ifPresent(it -> settings.put(run.seed(), it.settings()));
+            boolean hasGrown =
+                    run.guidance()
+                            .flatMap(Guidance::feedback)
+                            .map(Feedback::features)
+                            .map(features::addAll)
+                            .orElse(false);
+            if (hasGrown) {
+                growth.add(new Step(before.runs() + 1, features.size()));
+            }
+            return hasGrown;
+        }
+
+        GuidedResults results() {
+            return new GuidedResults(growth, settings);
+        }
+    }
+
+    private long features(long runs) {
+        return growth.stream()
+                .takeWhile(step -> step.runs() <= runs)
+                .reduce((_, later) -> later)
+                .map(Step::features)
+                .orElse(0L);
+    }
+
+    /// The coverage after all runs, and how much of it the last quarter added.
+    String sentence(long runs) {
+        long all = features(runs);
+        if (all == 0) {
+            return "none: the programs printed nothing, and used no files or connections";
+        }
+        long recent = Math.ceilDiv(runs, 4);
+        return "%s; the last %s added %s"
+                .formatted(
+                        Quantity.count(all, "feature"),
+                        recent == 1 ? "run" : Quantity.count(recent, "run"),
+                        Quantity.count(all - features(runs - recent)));
+    }
+
+    JsonObject json() {
+        return new JsonObject().with("features", features(Long.MAX_VALUE)).with("growth", growth);
+    }
+}

@@ -1,0 +1,68 @@
+package io.faultline.scenario.search;
+
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.Guidance;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.guidance.Guide;
+import io.faultline.scenario.guidance.GuidedPlan;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/// Divides a guided search into rounds, whose runs are planned together and may run at once.
+///
+/// The rounds depend only on the seeds, so the results do not depend on the number of jobs. Each
+/// block of seeds has its own [Guide], so shards can run whole blocks without communicating.
+public final class GuidedRounds {
+
+    /// The number of consecutive seeds that share a corpus.
+    public static final int BLOCK = 250;
+
+    /// Early rounds are small, since each run teaches much. Later ones can occupy more cores.
+    private static final int SMALLEST = 2;
+
+    private static final int GROWTH = 4;
+
+    private final Scenario scenario;
+    private final Iterator<Long> seeds;
+    private final SequencedMap<Long, GuidedPlan> round = new LinkedHashMap<>();
+    private Guide guide;
+    private int planned = BLOCK;
+
+    GuidedRounds(Scenario scenario, Seeds seeds) {
+        this.scenario = scenario;
+        this.seeds = seeds.iterator();
+    }
+
+    /// The plans of the next round by seed; empty at the end of the search.
+    SequencedMap<Long, GuidedPlan> next() {
+        if (planned == BLOCK) {
+            guide = new Guide(scenario);
+            planned = 0;
+        }
+        round.clear();
+        int size = Math.min(Math.max(SMALLEST, planned / GROWTH), BLOCK - planned);
+        while (round.size() < size && seeds.hasNext()) {
+            long seed = seeds.next();
+            round.put(seed, guide.plan(seed));
+        }
+        planned += round.size();
+        return Collections.unmodifiableSequencedMap(round);
+    }
+
+    /// Failures are not varied, since most variations would repeat them. Neither is a stored run
+    /// whose plan differs from today's, as after a run that timed out has been repeated.
+    void learn(RunRecord record) {
+        var plan = round.get(record.seed());
+        var settings = record.guidance().map(Guidance::settings);
+        boolean isVaried =
+                record.signature().isClean() && settings.equals(Optional.of(plan.settings()));
+        record.guidance()
+                .flatMap(Guidance::feedback)
+                .ifPresent(it -> guide.learn(Optional.of(plan).filter(_ -> isVaried), it));
+    }
+}

@@ -1,0 +1,133 @@
+package io.faultline.scenario.guidance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.Kind;
+import io.faultline.scenario.After;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.guidance.Feedback.Moment;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+class GuideTest {
+
+    private static final Source SYSTEM =
+            new Source(
+                    "hosts",
+                    """
+                    apiVersion: faultline/v2
+                    name: hosts
+                    programs:
+                      host: { main: io.faultline.scenario.DefectiveShop, replicas: 4 }
+                    roles: { leader: { listensOn: 80 } }
+                    phases: { chaos: 1m, quiet: 30s }
+                    faults: [{ at: 1s, for: 1s, pause: { nodes: [host1] } }]
+                    swarm: { faults: 8, nodes: [host1, host2, host3] }
+                    """);
+
+    private static final Duration MOMENT = Duration.ofSeconds(20);
+
+    private static final Feedback FEEDBACK =
+            new Feedback(
+                    new TreeSet<>(List.of(1)),
+                    List.of(
+                            new Moment(
+                                    new Trigger(Trigger.Source.PRINTED, "costs \\$ \"a\""),
+                                    "host2",
+                                    MOMENT),
+                            new Moment(
+                                    new Trigger(Trigger.Source.FSYNC_STARTED, "^/log$"),
+                                    "host2",
+                                    MOMENT),
+                            new Moment(
+                                    new Trigger(Trigger.Source.PORT_OPENED, "80"),
+                                    "host4",
+                                    MOMENT)));
+
+    private static Scenario parse(Map<String, String> settings) {
+        return new ScenarioParser().parse(SYSTEM, settings);
+    }
+
+    /// The plan of seed 1, and the later plans of a guide that has learnt from it.
+    private static List<GuidedPlan> plans(Scenario scenario) {
+        var guide = new Guide(scenario);
+        return LongStream.rangeClosed(1, 60)
+                .mapToObj(seed -> {
+                    var plan = guide.plan(seed);
+                    guide.learn(Optional.of(plan), FEEDBACK);
+                    return plan;
+                })
+                .toList();
+    }
+
+    private static List<PlannedFault> generated(Map<String, String> settings) {
+        return plans(parse(settings)).stream().flatMap(it -> it.generated().stream()).toList();
+    }
+
+    @Test
+    void plansStayWithinTheLimitsOfTheSwarm() {
+        var scenario = parse(Map.of("swarm.kinds", "[kill, partial-split, message-loss]"));
+
+        assertThat(plans(scenario))
+                .allSatisfy(plan -> {
+                    assertThat(plan.own()).isEqualTo(scenario.faults());
+                    assertThat(plan.generated()).isNotEmpty().hasSizeLessThanOrEqualTo(8);
+                    assertThat(plan.generated())
+                            .extracting(PlannedFault::fault)
+                            .noneMatch(it -> it.toString().contains("host4"))
+                            .extracting(Kind::name)
+                            .isSubsetOf("kill", "partial-split", "message-loss");
+                });
+    }
+
+    @Test
+    void theDefaultKindsIncludeKillsAndConnectionFaultsUnlessExcluded() {
+        assertThat(generated(Map.of("swarm.without", "[connection-reset]")))
+                .extracting(it -> Kind.name(it.fault()))
+                .contains("kill", "connection-delay")
+                .doesNotContain("connection-reset");
+    }
+
+    @Test
+    void faultsAreAimedAtEachKnownTrigger() {
+        assertThat(generated(Map.of()).stream().map(PlannedFault::schedule))
+                .filteredOn(After.class::isInstance)
+                .extracting(it -> ((After) it).pattern().name())
+                .containsOnly("printed", "fsync-started", "port-opened");
+    }
+
+    @Test
+    void aVariationKeepsTheSeedAndTheEarlierFaultsInTheirPositions() {
+        var plans = plans(parse(Map.of()));
+        var earlier =
+                plans.getFirst().generated().stream()
+                        .filter(it -> it.earliest().compareTo(MOMENT) <= 0)
+                        .toList();
+
+        assertThat(earlier).isNotEmpty();
+        assertThat(plans.stream().skip(1).filter(it -> it.seed() == 1))
+                .isNotEmpty()
+                .allSatisfy(it ->
+                        assertThat(it.generated())
+                                .startsWith(earlier.toArray(PlannedFault[]::new))
+                                .isNotEqualTo(plans.getFirst().generated()));
+    }
+
+    @Test
+    void theSettingsOfAPlanGiveItsScenario() {
+        var scenario = parse(Map.of());
+
+        assertThat(plans(scenario))
+                .allSatisfy(it -> assertThat(parse(it.settings())).isEqualTo(it.applyTo(scenario)));
+    }
+}
