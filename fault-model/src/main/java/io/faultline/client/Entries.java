@@ -41,7 +41,7 @@ public final class Entries {
                         write.write(entry);
                         return "";
                     });
-            Thread.sleep(pause);
+            Pacing.sleep(pause);
         }
     }
 

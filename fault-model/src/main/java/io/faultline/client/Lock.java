@@ -35,7 +35,7 @@ public interface Lock {
                             lock.release();
                             return "";
                         });
-                Thread.sleep(held);
+                Pacing.sleep(held);
             }
         }
     }

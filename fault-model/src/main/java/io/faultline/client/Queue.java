@@ -28,7 +28,7 @@ public interface Queue {
                         queue.put(job);
                         return "";
                     });
-            Thread.sleep(pause);
+            Pacing.sleep(pause);
         }
     }
 
@@ -38,7 +38,7 @@ public interface Queue {
     static void drain(String name, Duration pause, Queue queue) throws InterruptedException {
         while (true) {
             Calls.make("take " + name, queue::take);
-            Thread.sleep(pause);
+            Pacing.sleep(pause);
         }
     }
 }

@@ -32,7 +32,7 @@ public interface Register {
                             return "";
                         });
             }
-            Thread.sleep(pause);
+            Pacing.sleep(pause);
         }
     }
 }

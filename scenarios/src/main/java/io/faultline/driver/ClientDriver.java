@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -25,9 +26,11 @@ public final class ClientDriver {
     private final DriverArguments settings;
     private final boolean isRestart = RunPhase.CHAOS.hasBegun();
     private final OperationMix mix;
+    private final Optional<VariedLoad> load;
 
     private ClientDriver(DriverArguments settings) throws NoSuchAlgorithmException {
         this.settings = settings;
+        load = settings.optional("load").map(VariedLoad::new);
         var http = settings.has("http") ? new HttpTransport(settings.below("http")) : null;
         var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
@@ -117,15 +120,37 @@ public final class ClientDriver {
     /// response begins right after it, and there is no backlog.
     private void sendLoad(ClientSession session, double meanNanos) throws InterruptedException {
         long began = System.nanoTime();
-        while (awaitUnlessQuiet(
+        while (awaitTurn(
                 began + (long) (meanNanos * ThreadLocalRandom.current().nextExponential()))) {
             began = System.nanoTime();
-            try {
-                mix.step(session);
-            } catch (RequestException _) {
-                // The history has the outcome.
-            }
+            step(session);
         }
+        if (settings.optional("probes").isPresent()) {
+            probe(session);
+        }
+    }
+
+    /// Shows whether writes work again after the faults.
+    private void probe(ClientSession session) throws InterruptedException {
+        int before = session.writes();
+        while (session.writes() == before && !RunPhase.VERIFY.hasBegun()) {
+            step(session);
+            Thread.sleep(RETRY);
+        }
+    }
+
+    private void step(ClientSession session) throws InterruptedException {
+        try {
+            mix.step(session);
+        } catch (RequestException _) {
+            // The history has the outcome.
+        }
+    }
+
+    private boolean awaitTurn(long due) throws InterruptedException {
+        return load.isPresent()
+                ? load.get().awaitUnlessQuiet(Duration.ofNanos(due - System.nanoTime()), POLL)
+                : awaitUnlessQuiet(due);
     }
 
     private static boolean awaitUnlessQuiet(long due) throws InterruptedException {

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ClientSession {
 
     private static final Duration BACKOFF = Duration.ofMillis(100);
+    private static final List<String> READS = List.of("read", "list", "copy", "balances");
     private static final AtomicInteger CALLS = new AtomicInteger();
 
     /// Turns a response into the result of a call.
@@ -22,10 +23,16 @@ final class ClientSession {
 
     private final String name;
     private int turn;
+    private int writes;
 
     ClientSession(String name, int turn) {
         this.name = name;
         this.turn = turn;
+    }
+
+    /// The number of successful calls that may have changed the state.
+    int writes() {
+        return writes;
     }
 
     /// Makes a call with failover.
@@ -55,6 +62,7 @@ final class ClientSession {
                                         servers.get(Math.floorMod(turn++, servers.size())),
                                         values));
                 System.out.println(("call " + id + " returned " + result).stripTrailing());
+                writes += READS.contains(endpoint.request().text("operation")) ? 0 : 1;
                 return result;
             } catch (RequestException e) {
                 isRefused &= e.isRefused();

@@ -2,11 +2,14 @@ package io.faultline.scenario;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
+import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.report.course.Authority;
+import io.faultline.scenario.format.OptionalLimit;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What shall hold in a run.
@@ -33,7 +36,12 @@ public record Expectations(
                                 "how long a shard may be out of service before the outage counts as"
                                         + " damage",
                         byDefault = "1s")
-                Duration slo) {
+                Duration slo,
+        @Setting(
+                        "how long a client of programs may wait for a response while no fault is"
+                                + " active, or off; default: 30s, and more after long outages or"
+                                + " for systems that start slowly")
+                Optional<OptionalLimit> progress) {
 
     /// The default of `slo`.
     static final Duration DEFAULT_SLO = Duration.ofSeconds(1);
@@ -55,14 +63,24 @@ public record Expectations(
         eventually = List.copyOf(eventually);
         observed = List.copyOf(observed);
         order = List.copyOf(order);
+        progress.flatMap(OptionalLimit::limit).ifPresent(it -> Require.positive("progress", it));
     }
 
     /// Whether nothing is asked of a run. To tolerate something is to ask for nothing.
     public boolean isEmpty() {
         return equals(
                 new Expectations(
-                        List.of(), promises, List.of(), tolerates, List.of(), List.of(), List.of(),
-                        List.of(), List.of(), slo));
+                        List.of(),
+                        promises,
+                        List.of(),
+                        tolerates,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        slo,
+                        progress.filter(OptionalLimit.OFF::equals)));
     }
 
     /// What a trace says to `observed` and `order`, in this order. The other expectations are

@@ -52,6 +52,7 @@ import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.IneffectiveFaults;
 import io.faultline.scenario.judge.LaunchNotes;
 import io.faultline.scenario.judge.ProgramJudge;
+import io.faultline.scenario.judge.ProgressJudge;
 import io.faultline.scenario.judge.SubstituteChecks;
 import io.faultline.scenario.judge.Unnoticed;
 
@@ -295,6 +296,9 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         if (ranPrograms || scenario.programs().isPresent()) {
             judgements.addAll(new ProgramJudge(scenario, trace).judge(isComplete(outcome)));
         }
+        ProgressJudge.of(scenario, trace, outcome.clock())
+                .flatMap(progress -> progress.judge(isComplete(outcome)))
+                .ifPresent(judgements::add);
         judgements.addAll(
                 new BadEnd(scenario, measurements).judge(Finding.grave(findings, outcome.clock())));
         effects(trace, outcome, asserted.isEmpty() && isNothingExpected(), judgements);
@@ -515,10 +519,13 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     /// @param mandates what [#check] says
     /// @param findings what was diagnosed
     List<Found> found(Mandates mandates, Outcome outcome, List<Finding> findings) {
-        var found = notNamed(mandates, outcome, findings);
+        var found = new ArrayList<>(notNamed(mandates, outcome, findings));
+        ProgressJudge.of(scenario, mandates.trace(), outcome.clock())
+                .flatMap(ProgressJudge::found)
+                .ifPresent(found::add);
         return scenario.expect().never().contains(ANYTHING)
                 ? found.stream().filter(it -> it.forbidden().isEmpty()).toList()
-                : found;
+                : List.copyOf(found);
     }
 
     /// Judges a run in which nothing may be found that the scenario does not accept.

@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import io.faultline.driver.VariedLoad;
+import io.faultline.jdk.Platform;
 import io.faultline.model.Changed;
 import io.faultline.model.Others;
 import io.faultline.model.Part;
@@ -10,6 +12,7 @@ import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.launch.JvmOptions;
 import io.faultline.report.verdict.Assertions;
+import io.faultline.scenario.client.LoadProfile;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.NodeGroups;
 import io.faultline.scenario.program.AssertionCalls;
@@ -34,6 +37,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +89,10 @@ public record Programs(
                             + " XFS allows, posix also reorders directory operations and persists"
                             + " them only with an fsync of the directory; default: linux")
                 Optional<FileSystemModel> fileSystem,
+        @Setting(
+                        "whether the seed adds idle periods and bursts to the load of declared and"
+                                + " bundled clients during chaos; default: steady load")
+                Optional<Boolean> varyLoad,
         @Others @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs)
         implements NodeGroups {
@@ -156,12 +164,29 @@ public record Programs(
     }
 
     /// The parts of the system that they are, each with a new folder.
-    public List<Part> parts(Phases phases) {
+    public List<Part> parts(Phases phases, long seed) {
         ProgramDirectories.clear();
-        return hosts().stream().map(host -> part(host, phases)).toList();
+        var beginning =
+                startDate
+                        .map(StartDateSetting::instant)
+                        .orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING));
+        var load =
+                load(phases, seed)
+                        .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
+        return hosts().stream().map(host -> part(host, phases, load)).toList();
     }
 
-    private Part part(String name, Phases phases) {
+    /// The load that a seed generates; empty without `varyLoad`.
+    public Optional<LoadProfile> load(Phases phases, long seed) {
+        return varyLoad.filter(isOn -> isOn).map(_ -> LoadProfile.of(seed, phases.chaos()));
+    }
+
+    /// Whether a host runs a program that is started again after it exits.
+    public boolean restarts(String host) {
+        return programOn(host).flatMap(name -> whole(name).restartAfter()).isPresent();
+    }
+
+    private Part part(String name, Phases phases, Optional<String> load) {
         var settings = whole(name).on(name, hosts(programOn(name).orElseThrow()));
         var code = launch(name, settings).executable(places(settings));
         var versions = new LinkedHashMap<String, Executable>();
@@ -171,6 +196,7 @@ public record Programs(
         }
         var properties = new LinkedHashMap<>(code.launch().options().properties());
         properties.putAll(texts(settings.properties()));
+        load.ifPresent(profile -> properties.put(VariedLoad.PROPERTY, profile));
         return new ProcessSpec(
                         new NodeId(name),
                         code.classPath(),
@@ -398,6 +424,7 @@ public record Programs(
                 jvmOptions,
                 startDate,
                 fileSystem,
+                varyLoad,
                 ready);
     }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 class FormerDefaultsTest {
@@ -127,7 +128,8 @@ class FormerDefaultsTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        Duration.ofSeconds(1));
+                        Duration.ofSeconds(1),
+                        Optional.empty());
 
         assertThat(promised(Scenario.named("old"))).isEqualTo(Promised.ALL);
         assertThat(promised(Scenario.v2("new"))).isEqualTo(Promised.NAMED);

@@ -12,6 +12,7 @@ import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
 import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.format.Own;
 import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Place;
@@ -40,6 +41,9 @@ final class ExpectationChecks extends Checks {
     void check() {
         checkNames();
         checkMessages();
+        bindings.at("expect.progress", OptionalLimit.class)
+                .filter(_ -> !hasPrograms())
+                .ifPresent(it -> problems.add(it.place(), "'progress' requires programs"));
     }
 
     private void checkNames() {

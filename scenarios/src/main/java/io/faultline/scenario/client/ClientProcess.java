@@ -22,14 +22,30 @@ public final class ClientProcess {
 
     /// @param directory its root directory
     /// @param verify the duration of the phase in which it reads the final state
-    public static Part of(String name, DeclaredClient client, Path directory, Duration verify) {
+    /// @param load how its rate varies during chaos, if it does
+    /// @param probes whether each session continues after chaos until one of its writes succeeds
+    public static Part of(
+            String name,
+            DeclaredClient client,
+            Path directory,
+            Duration verify,
+            Optional<LoadProfile> load,
+            boolean probes) {
         var process = new ClientProcess();
         process.add("name", name);
         process.add("verify", verify);
         process.add(client);
+        var classPath = new ArrayList<>(DriverClassPath.of(client));
+        load.ifPresent(profile -> {
+            process.add("load", profile.text(0));
+            classPath.add(DriverClassPath.pacing());
+        });
+        if (probes) {
+            process.add("probes", true);
+        }
         return new ProcessSpec(
                         new NodeId(name),
-                        DriverClassPath.of(client),
+                        classPath,
                         ClientDriver.class.getName(),
                         process.arguments,
                         DriverClassPath.PROPERTIES,

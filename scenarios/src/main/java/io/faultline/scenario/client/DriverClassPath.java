@@ -6,8 +6,11 @@ import com.jayway.jsonpath.JsonPath;
 import io.faultline.driver.ClientDriver;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.Libraries;
+import io.faultline.scenario.program.SourceFile;
 import io.faultline.scenario.service.ServiceKind;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +48,15 @@ public final class DriverClassPath {
         return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), kafka)
                 .distinct()
                 .toList();
+    }
+
+    /// The directory with [io.faultline.client.Pacing].
+    static Path pacing() {
+        try {
+            return SourceFile.clients();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Path location(String name) {

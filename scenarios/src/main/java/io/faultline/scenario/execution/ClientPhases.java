@@ -10,6 +10,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.ClientProcess;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.execution.AbortWatch.Ended;
+import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.program.ProgramDirectories;
 
 import java.nio.file.Path;
@@ -43,6 +44,10 @@ final class ClientPhases {
     /// The processes of the clients. The directories of the last run must have been cleared.
     List<Part> parts() {
         var parts = new ArrayList<Part>();
+        var load = scenario.programs().flatMap(it -> it.load(scenario.phases(), scenario.seed()));
+        boolean probes =
+                load.isPresent()
+                        || scenario.expect().progress().flatMap(OptionalLimit::limit).isPresent();
         scenario.clients()
                 .ifPresent(all ->
                         all.clients()
@@ -55,7 +60,9 @@ final class ClientPhases {
                                                     name,
                                                     client,
                                                     directory,
-                                                    scenario.phases().verify()));
+                                                    scenario.phases().verify(),
+                                                    load,
+                                                    probes));
                                 }));
         return parts;
     }

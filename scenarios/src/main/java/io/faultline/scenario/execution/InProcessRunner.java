@@ -183,7 +183,9 @@ public final class InProcessRunner implements Runner {
     private static World prepare(
             Scenario scenario, Alteration alteration, List<Reroll> rerolls, ClientPhases clients) {
         var parts = new ArrayList<>(scenario.protocol().parts());
-        scenario.programs().ifPresent(programs -> parts.addAll(programs.parts(scenario.phases())));
+        scenario.programs()
+                .ifPresent(programs ->
+                        parts.addAll(programs.parts(scenario.phases(), scenario.seed())));
         parts.addAll(clients.parts());
         scenario.roles().ifPresent(parts::add);
         var world =

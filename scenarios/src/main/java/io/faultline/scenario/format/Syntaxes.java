@@ -14,6 +14,7 @@ final class Syntaxes {
                     Durations.SYNTAX,
                     TimeRanges.SYNTAX,
                     Withins.SYNTAX,
+                    OptionalLimit.SYNTAX,
                     Percentages.SYNTAX,
                     Rates.SYNTAX,
                     ClockSteps.SYNTAX,

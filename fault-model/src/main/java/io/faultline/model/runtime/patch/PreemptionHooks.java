@@ -29,6 +29,7 @@ final class PreemptionHooks implements CodeTransform {
 
     static final ClassDesc POINTS = ClassDesc.of("io.faultline.jdk.PreemptionPoints");
 
+    private static final String PACING = "io/faultline/client/Pacing";
     private static final ClassDesc WAKE_UPS = ClassDesc.of("io.faultline.jdk.SpuriousWakeUps");
     private static final MethodTypeDesc BEFORE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
@@ -74,9 +75,10 @@ final class PreemptionHooks implements CodeTransform {
     }
 
     /// Whether a method gets points. A thread cannot be preempted in a static initialiser, and a
-    /// huge method has no room for them.
+    /// huge method has no room for them. The pause of a bundled client counts as one call.
     static boolean appliesTo(MethodModel method) {
         return !InitialiserHooks.is(method)
+                && !method.parent().orElseThrow().thisClass().name().equalsString(PACING)
                 && method.findAttribute(Attributes.code())
                         .filter(PreemptionHooks::fits)
                         .isPresent();

@@ -138,6 +138,15 @@ public final class ClientCall {
         return Kind.name(call.operation());
     }
 
+    public Operation kind() {
+        return call.operation();
+    }
+
+    /// What it returned; empty without a response.
+    public String result() {
+        return call.result();
+    }
+
     /// The value or item that it writes; empty if it only reads.
     public Optional<String> written() {
         return call.mutates() ? call.value() : Optional.empty();

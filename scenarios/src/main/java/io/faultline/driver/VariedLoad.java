@@ -1,0 +1,48 @@
+package io.faultline.driver;
+
+import io.faultline.client.Pacing;
+
+import java.time.Duration;
+import java.util.StringJoiner;
+
+/// Applies a load profile to a declared client. The warm-up has no fixed length, so the profile
+/// begins when the client sees the chaos phase begin.
+public final class VariedLoad {
+
+    /// The system property from which [Pacing] reads the profile.
+    public static final String PROPERTY = "faultline.load";
+
+    private final String profile;
+
+    /// @param profile with times that count from the start of chaos
+    VariedLoad(String profile) {
+        this.profile = profile;
+    }
+
+    /// Makes a pause, which is checked for the end of chaos in steps.
+    ///
+    /// @return whether chaos continues
+    boolean awaitUnlessQuiet(Duration pause, Duration step) throws InterruptedException {
+        var left = pause.isNegative() ? Duration.ZERO : pause;
+        do {
+            if (System.getProperty(PROPERTY) == null && RunPhase.CHAOS.hasBegun()) {
+                System.setProperty(PROPERTY, startingAt(System.currentTimeMillis()));
+            }
+            Pacing.sleep(left.compareTo(step) < 0 ? left : step);
+            if (RunPhase.QUIET.hasBegun()) {
+                return false;
+            }
+            left = left.minus(step);
+        } while (left.isPositive());
+        return true;
+    }
+
+    private String startingAt(long start) {
+        var words = profile.split(" ");
+        var shifted = new StringJoiner(" ");
+        for (int i = 0; i < words.length; i++) {
+            shifted.add(i % 2 == 0 ? Long.toString(start + Long.parseLong(words[i])) : words[i]);
+        }
+        return shifted.toString();
+    }
+}

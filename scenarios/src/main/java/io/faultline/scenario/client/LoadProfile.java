@@ -1,0 +1,95 @@
+package io.faultline.scenario.client;
+
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.kernel.random.RandomStreams;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// The rate of all clients during chaos, relative to their configured rate. Its mean is 1, so
+/// varying the load does not make a run more expensive.
+///
+/// @param steps consecutive periods that cover the chaos phase
+public record LoadProfile(List<Step> steps) {
+
+    private static final long SHORTEST_IDLE_MILLIS = 1000;
+
+    /// The fraction of chaos that all idle periods together may take.
+    private static final double MOST_IDLE = 0.7;
+
+    private static final int MOST_PERIODS = 3;
+    private static final double SHORTEST_BURST = 0.005;
+    private static final double LONGEST_BURST = 0.05;
+    private static final double WEAKEST_BURST = 5;
+    private static final double STRONGEST_BURST = 30;
+
+    /// A period with a constant rate, in milliseconds from the start of chaos.
+    public record Step(long from, long to, double rate) {}
+
+    public LoadProfile {
+        steps = List.copyOf(steps);
+    }
+
+    /// A quarter of the seeds each get steady load, idle periods, bursts, or both.
+    public static LoadProfile of(long seed, Duration chaos) {
+        var random = new RandomStreams(seed).stream("load");
+        long all = Math.max(1, chaos.toMillis());
+        boolean hasIdle = random.nextBoolean(0.5);
+        boolean hasBursts = random.nextBoolean(0.5);
+        var factors = new ArrayList<Step>();
+        double idleLeft = MOST_IDLE * all;
+        double shortest = Math.min(SHORTEST_IDLE_MILLIS, idleLeft);
+        int idle = hasIdle ? 1 + random.nextInt(MOST_PERIODS) : 0;
+        for (int i = 0; i < idle && idleLeft >= shortest; i++) {
+            double length = logUniform(shortest, idleLeft, random);
+            factors.add(placed((long) length, all, 0, random));
+            idleLeft -= length;
+        }
+        int bursts = hasBursts ? 1 + random.nextInt(MOST_PERIODS) : 0;
+        for (int i = 0; i < bursts; i++) {
+            long length = (long) (all * logUniform(SHORTEST_BURST, LONGEST_BURST, random));
+            double factor = logUniform(WEAKEST_BURST, STRONGEST_BURST, random);
+            factors.add(placed(length, all, factor, random));
+        }
+        return normalised(factors, all);
+    }
+
+    private static double logUniform(double low, double high, RandomStream random) {
+        return low * StrictMath.pow(high / low, random.nextUniform());
+    }
+
+    private static Step placed(long length, long all, double factor, RandomStream random) {
+        long from = (long) (random.nextUniform() * (all - length));
+        return new Step(from, from + length, factor);
+    }
+
+    /// Where periods overlap, idleness wins, or else the strongest burst.
+    private static LoadProfile normalised(List<Step> factors, long all) {
+        var edges = new TreeSet<>(List.of(0L, all));
+        factors.forEach(it -> edges.addAll(List.of(it.from, it.to)));
+        var steps = new ArrayList<Step>();
+        for (long from : edges.headSet(all)) {
+            double rate =
+                    factors.stream()
+                            .filter(it -> it.from <= from && from < it.to)
+                            .mapToDouble(Step::rate)
+                            .reduce(1, (a, b) -> a == 0 || b == 0 ? 0 : Math.max(a, b));
+            steps.add(new Step(from, edges.higher(from), rate));
+        }
+        double mean = steps.stream().mapToDouble(it -> it.rate * (it.to - it.from)).sum() / all;
+        return new LoadProfile(
+                steps.stream().map(it -> new Step(it.from, it.to, it.rate / mean)).toList());
+    }
+
+    /// The form that [io.faultline.client.Pacing] reads.
+    ///
+    /// @param start the start of chaos in epoch milliseconds
+    public String text(long start) {
+        return steps.stream()
+                .map(it -> " " + it.rate + " " + (start + it.to))
+                .collect(Collectors.joining("", Long.toString(start), ""));
+    }
+}

@@ -1,0 +1,139 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.fault.AddressChange;
+import io.faultline.model.fault.DiskCorruption;
+import io.faultline.model.fault.DiskError;
+import io.faultline.model.fault.DiskFull;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.Wipe;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.judge.CallSeries.Attempt;
+import io.faultline.scenario.judge.CallSeries.Ending;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/// How long a healthy system may keep a client waiting, if the scenario sets no bound.
+final class DefaultProgressBound {
+
+    /// Covers common session timeouts, elections and the waits of connection pools.
+    static final long BASE = Duration.ofSeconds(30).toNanos();
+
+    /// TCP's `TCP_RTO_MAX`, which is also gRPC's longest backoff.
+    private static final long LONGEST_BACKOFF = Duration.ofSeconds(120).toNanos();
+
+    /// The time to recover after the retry that gets through.
+    private static final long AFTER_BACKOFF = Duration.ofSeconds(10).toNanos();
+
+    /// A client that waits this long for one call has no effective timeout.
+    private static final long BLOCKED = Duration.ofSeconds(10).toNanos();
+
+    private static final long DNS_CACHE = Duration.ofSeconds(30).toNanos();
+    private static final double HIGH_QUANTILE = 0.999;
+
+    /// After these, a correct system may stop until an operator repairs it.
+    private static final Set<Class<?>> DAMAGING =
+            Set.of(Wipe.class, DiskCorruption.class, DiskError.class, DiskFull.class);
+
+    private final List<PlannedFault> faults;
+    private final Trace trace;
+    private final List<Interval> disruptions;
+    private final OptionalLong usual;
+
+    DefaultProgressBound(
+            List<PlannedFault> faults,
+            Trace trace,
+            Disruptions disruptions,
+            List<CallSeries> series) {
+        this.faults = faults;
+        this.trace = trace;
+        this.disruptions = disruptions.all();
+        usual = usual(series.stream().flatMap(it -> it.attempts().stream()).toList(), disruptions);
+    }
+
+    /// The longest wait that needed no fault: the start of the system, or a slow call. Empty if no
+    /// call ever succeeded.
+    private static OptionalLong usual(List<Attempt> attempts, Disruptions disruptions) {
+        var succeeded = attempts.stream().filter(it -> it.ending() == Ending.SUCCEEDED).toList();
+        if (succeeded.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        long firstCall = attempts.stream().mapToLong(Attempt::from).min().orElseThrow();
+        long firstSuccess = succeeded.stream().mapToLong(Attempt::to).min().orElseThrow();
+        long slowestCall =
+                succeeded.stream()
+                        .filter(it -> it.to() < disruptions.firstFault())
+                        .filter(it -> !it.call().kind().isOfLocks())
+                        .mapToLong(Attempt::length)
+                        .max()
+                        .orElse(0);
+        long start = Math.max(firstSuccess - firstCall, disruptions.slowestStart(firstSuccess));
+        return OptionalLong.of(Math.max(start, slowestCall));
+    }
+
+    /// Whether the system ever worked, so that it can be expected to work again.
+    boolean hasWorked() {
+        return usual.isPresent();
+    }
+
+    /// The bound for a wait in nanoseconds; empty if stored data was damaged before it.
+    OptionalLong of(ClientStall stall) {
+        long since = stall.span().from();
+        long lingering = 0;
+        for (var entry : trace.only(FaultTookEffect.class, FaultHealed.class)) {
+            if (entry.time().nanos() > since) {
+                break;
+            }
+            if (entry.what() instanceof FaultHealed healed) {
+                long over = entry.time().nanos() + afterEffects(fault(healed.fault()));
+                lingering = Math.max(lingering, over - since);
+            } else if (DAMAGING.contains(
+                    fault(((FaultTookEffect) entry.what()).fault()).getClass())) {
+                return OptionalLong.empty();
+            }
+        }
+        long backoff = nextRetry(stall) - since + AFTER_BACKOFF;
+        return OptionalLong.of(Math.max(BASE, backoff) + usual.orElse(0) + lingering);
+    }
+
+    private Fault fault(int number) {
+        return faults.get(number).fault();
+    }
+
+    /// How long delayed packets, clock steps and cached addresses outlast a fault.
+    private static long afterEffects(Fault fault) {
+        var aftermath = fault.aftermath();
+        return (long) aftermath.late().quantile(HIGH_QUANTILE)
+                + aftermath.clockStep().toNanos()
+                + (fault instanceof AddressChange ? DNS_CACHE : 0);
+    }
+
+    /// With exponential backoff, the next retry comes up to the length of an outage after its end.
+    /// A blocked call may be on a connection that backed off while the client used others.
+    private long nextRetry(ClientStall stall) {
+        long since = stall.span().from();
+        long response = stall.series().lastResponse(since);
+        boolean isBlocked = stall.longest().length() >= BLOCKED;
+        long outage = Long.MAX_VALUE;
+        long retry = 0;
+        for (var disruption : disruptions) {
+            if (disruption.to() > since) {
+                break;
+            }
+            if (disruption.to() > response) {
+                outage = Math.min(outage, Math.max(disruption.from(), response));
+            }
+            long from = Math.min(outage, isBlocked ? disruption.from() : disruption.to());
+            retry =
+                    Math.max(
+                            retry,
+                            disruption.to() + Math.min(disruption.to() - from, LONGEST_BACKOFF));
+        }
+        return retry;
+    }
+}

@@ -1,0 +1,170 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.fault.ConnectionReset;
+import io.faultline.model.fault.Restart;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.course.Strike;
+import io.faultline.scenario.Programs;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The periods in which clients cannot expect service: a fault is active, a host is down, or a
+/// program is waiting to be started.
+final class Disruptions {
+
+    /// These are over once they have acted, even if the scenario gives them no end.
+    private static final Set<String> MOMENTARY =
+            Set.of(Kind.name(Restart.class), Kind.name(ConnectionReset.class));
+
+    /// A program that exits more often without a new fault is in a crash loop, which excuses
+    /// nothing.
+    private static final int EXCUSED_EXITS = 2;
+
+    private final List<Interval> intervals = new ArrayList<>();
+    private final SortedMap<String, Trace.Entry> exited = new TreeMap<>();
+
+    // The order of these has no effect.
+    private final Map<Object, Long> active = new HashMap<>();
+    private final Map<String, Integer> exits = new HashMap<>();
+    private final Map<String, Long> firstStarts = new HashMap<>();
+    private final Map<String, Long> firstPorts = new HashMap<>();
+    private final Set<Strike> healed = new HashSet<>();
+
+    private final long end;
+    private long firstFault;
+
+    private record Down(String host) {}
+
+    private record Paused(String host) {}
+
+    Disruptions(Programs programs, Trace trace, long end) {
+        this.end = end;
+        firstFault = end;
+        trace.all(FaultHealed.class).map(Strike::of).forEach(healed::add);
+        trace.only(
+                        FaultInjected.class,
+                        FaultHealed.class,
+                        NodeCrashed.class,
+                        NodeStopped.class,
+                        NodeRestarted.class,
+                        NodePaused.class,
+                        NodeResumed.class,
+                        ProgramStarted.class,
+                        ProgramExited.class,
+                        PortOpened.class)
+                .forEach(this::read);
+        active.values().forEach(from -> intervals.add(new Interval(from, end)));
+        firstPorts.keySet().forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
+        for (var exit : List.copyOf(exited.values())) {
+            boolean hasFinished = code(exit) == 0 && firstPorts.containsKey(exit.actor());
+            if (programs.restarts(exit.actor())) {
+                restarted(exit.actor(), end);
+            } else if (hasFinished) {
+                intervals.add(new Interval(exit.time().nanos(), end));
+            }
+        }
+    }
+
+    private void read(Trace.Entry entry) {
+        long now = entry.time().nanos();
+        switch (entry.what()) {
+            case FaultInjected fault -> {
+                var strike = Strike.of(fault);
+                begin(strike, now);
+                if (MOMENTARY.contains(fault.kind()) && !healed.contains(strike)) {
+                    finish(strike, now);
+                }
+            }
+            case FaultHealed fault -> finish(Strike.of(fault), now);
+            case NodeCrashed(var node) -> down(node.name(), now);
+            case NodeStopped(var node) -> down(node.name(), now);
+            case NodeRestarted(var node, _) -> finish(new Down(node.name()), now);
+            case NodePaused(var node) -> begin(new Paused(node.name()), now);
+            case NodeResumed(var node) -> finish(new Paused(node.name()), now);
+            case ProgramStarted _ -> {
+                firstStarts.putIfAbsent(entry.actor(), now);
+                restarted(entry.actor(), now);
+            }
+            case ProgramExited _ -> exited.put(entry.actor(), entry);
+            default -> firstPorts.putIfAbsent(entry.actor(), now);
+        }
+    }
+
+    private void down(String host, long now) {
+        finish(new Paused(host), now);
+        begin(new Down(host), now);
+    }
+
+    private void begin(Object cause, long now) {
+        firstFault = Math.min(firstFault, now);
+        active.putIfAbsent(cause, now);
+    }
+
+    private void finish(Object cause, long now) {
+        var from = active.remove(cause);
+        if (from != null) {
+            intervals.add(new Interval(from, now));
+            exits.clear();
+        }
+    }
+
+    private void restarted(String program, long now) {
+        var exit = exited.remove(program);
+        if (exit != null
+                && (exits.merge(program, 1, Integer::sum) <= EXCUSED_EXITS || !active.isEmpty())) {
+            intervals.add(new Interval(exit.time().nanos(), now));
+        }
+    }
+
+    private static int code(Trace.Entry exit) {
+        return ((ProgramExited) exit.what()).code();
+    }
+
+    /// When the first fault began; the end of the run if there was none.
+    long firstFault() {
+        return firstFault;
+    }
+
+    /// The disruptions, merged and in order of time.
+    List<Interval> all() {
+        return Interval.union(intervals);
+    }
+
+    /// The periods without disruption after the first fault.
+    List<Interval> faultFree() {
+        return new Interval(firstFault, end).without(intervals);
+    }
+
+    /// The longest time from a first start to the first open port, among the ports opened by a
+    /// given time.
+    long slowestStart(long until) {
+        return firstPorts.entrySet().stream()
+                .filter(it -> it.getValue() <= until)
+                .mapToLong(it -> it.getValue() - firstStarts.get(it.getKey()))
+                .max()
+                .orElse(0);
+    }
+
+    /// The last exits of the programs that failed and that nothing restarts.
+    List<Trace.Entry> fatalExits() {
+        return exited.values().stream().filter(it -> code(it) != 0).toList();
+    }
+}

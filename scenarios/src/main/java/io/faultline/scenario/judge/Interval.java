@@ -1,0 +1,39 @@
+package io.faultline.scenario.judge;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// A period of a run, in nanoseconds.
+record Interval(long from, long to) {
+
+    long length() {
+        return to - from;
+    }
+
+    /// The union of some intervals, as disjoint intervals in order of time.
+    static List<Interval> union(List<Interval> intervals) {
+        var union = new ArrayList<Interval>();
+        for (var next : intervals.stream().sorted(Comparator.comparing(Interval::from)).toList()) {
+            if (union.isEmpty() || union.getLast().to < next.from) {
+                union.add(next);
+            } else {
+                var last = union.removeLast();
+                union.add(new Interval(last.from, Math.max(last.to, next.to)));
+            }
+        }
+        return union;
+    }
+
+    /// The non-empty parts of this interval that none of the others covers.
+    List<Interval> without(List<Interval> others) {
+        var parts = new ArrayList<Interval>();
+        long start = from;
+        for (var other : union(others)) {
+            parts.add(new Interval(start, Math.min(other.from, to)));
+            start = Math.max(start, other.to);
+        }
+        parts.add(new Interval(start, to));
+        return parts.stream().filter(it -> it.length() > 0).toList();
+    }
+}

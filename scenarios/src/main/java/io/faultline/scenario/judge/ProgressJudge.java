@@ -1,0 +1,285 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.Found;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.format.OptionalLimit;
+import io.faultline.scenario.judge.CallSeries.Attempt;
+import io.faultline.scenario.judge.CallSeries.Ending;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/// Checks that every client that makes calls gets a response within a bound while no fault is
+/// active.
+///
+/// Without `expect.progress`, this check never makes a run inconclusive: a wait that the run is too
+/// short to decide is reported as a finding.
+public final class ProgressJudge {
+
+    static final String NAME = "clients make progress";
+
+    /// A pause between failed calls counts for at most this part of the bound, and a wait that long
+    /// which never ends is reported.
+    private static final int FRACTION = 3;
+
+    private static final long NOTICEABLE = Duration.ofSeconds(1).toNanos();
+    private static final int QUOTED = 160;
+    private static final int LISTED = 3;
+
+    private final Trace trace;
+    private final long end;
+    private final Optional<Long> configured;
+    private final long base;
+    private final Disruptions disruptions;
+    private final List<Interval> periods;
+    private final List<CallSeries> series;
+    private final DefaultProgressBound byDefault;
+    private final List<ClientStall> stalls = new ArrayList<>();
+
+    private ProgressJudge(Scenario scenario, Trace trace, long end) {
+        this.trace = trace;
+        this.end = end;
+        configured =
+                scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
+        base = configured.orElse(DefaultProgressBound.BASE);
+        disruptions = new Disruptions(scenario.programs().orElseThrow(), trace, end);
+        periods = disruptions.faultFree();
+        series = periods.isEmpty() ? List.of() : CallSeries.in(trace, end);
+        byDefault = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
+        for (var calls : series) {
+            if (configured.isPresent()
+                    || byDefault.hasWorked() && !calls.neverWorked(disruptions.firstFault())) {
+                var due = periods.stream().flatMap(it -> it.without(calls.excused()).stream());
+                stalls.addAll(ClientStall.in(calls, due.toList(), base / FRACTION));
+            }
+        }
+    }
+
+    /// The check of a run that ended at a given time; empty if it is off, or if there are no
+    /// programs or one failed to start.
+    public static Optional<ProgressJudge> of(Scenario scenario, Trace trace, SimTime end) {
+        var expect = scenario.expect();
+        return scenario.programs()
+                .filter(_ -> !expect.progress().equals(Optional.of(OptionalLimit.OFF)))
+                .filter(_ -> FalseStart.in(trace, expect.observed()).isEmpty())
+                .map(_ -> new ProgressJudge(scenario, trace, end.nanos()));
+    }
+
+    /// The result; empty if the default check could not decide.
+    ///
+    /// @param isComplete whether the run reached its end
+    public Optional<Judgement> judge(boolean isComplete) {
+        var violation = violation();
+        if (violation.isPresent()) {
+            return violation.map(this::violated);
+        }
+        var undecided = undecided();
+        var held = undecided.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
+        if (held.isPresent() || configured.isEmpty()) {
+            return held;
+        }
+        return Optional.of(
+                new Judgement(
+                        NAME,
+                        Concern.COVERAGE,
+                        Answer.INCONCLUSIVE,
+                        undecided
+                                .map(this::whyUndecided)
+                                .orElse("no call succeeded after a fault while none was active")));
+    }
+
+    /// A wait that never ended, and that the default check could not decide.
+    public Optional<Found> found() {
+        return undecided()
+                .filter(_ -> configured.isEmpty() && violation().isEmpty())
+                .map(stall ->
+                        new Found(
+                                "stalled-client",
+                                Harm.SERVICE,
+                                new SimTime(stall.span().from()),
+                                new SimTime(stall.span().to()),
+                                Printable.of(whyUndecided(stall)),
+                                Optional.empty(),
+                                "progress: off",
+                                witness(stall)));
+    }
+
+    private OptionalLong bound(ClientStall stall) {
+        return configured.map(OptionalLong::of).orElseGet(() -> byDefault.of(stall));
+    }
+
+    private Optional<ClientStall> violation() {
+        return stalls.stream()
+                .filter(it -> it.waited() > base && it.waited() > bound(it).orElse(Long.MAX_VALUE))
+                .min(Comparator.comparingLong(it -> it.span().from()));
+    }
+
+    private Optional<ClientStall> undecided() {
+        return stalls.stream()
+                .filter(it -> it.ending() == Ending.UNKNOWN)
+                .filter(it -> it.waited() >= base / FRACTION || lastsFromLastFault(it))
+                .filter(it -> it.series().lastResponse(end) <= it.span().from())
+                .max(Comparator.comparingLong(ClientStall::waited));
+    }
+
+    private boolean lastsFromLastFault(ClientStall stall) {
+        return stall.period().to() == end
+                && stall.waited() >= NOTICEABLE
+                && end - stall.span().to() <= base / FRACTION
+                && stall.series().lastResponse(end) <= stall.period().from();
+    }
+
+    private Judgement violated(ClientStall stall) {
+        return new Judgement(
+                NAME,
+                Concern.LIVENESS,
+                Answer.VIOLATED,
+                "%s (%s: %s): %s"
+                        .formatted(
+                                headline(stall),
+                                configured.isPresent() ? "limit" : "default of expect.progress",
+                                Quantity.time(bound(stall).orElseThrow()),
+                                details(stall)),
+                OptionalInt.of(witness(stall)));
+    }
+
+    private String whyUndecided(ClientStall stall) {
+        var bound = bound(stall);
+        return "%s, and none later: %s; progress is undecided, because %s"
+                .formatted(
+                        headline(stall),
+                        details(stall),
+                        bound.isEmpty()
+                                ? "a storage fault may need an operator; set expect.progress"
+                                : "%s is allowed; lengthen phases.quiet or %s expect.progress"
+                                        .formatted(
+                                                Quantity.time(bound.getAsLong()),
+                                                configured.isPresent() ? "lower" : "set"));
+    }
+
+    private String headline(ClientStall stall) {
+        long faultFree =
+                periods.stream()
+                        .mapToLong(Interval::from)
+                        .filter(it -> it <= stall.span().from())
+                        .max()
+                        .orElseThrow();
+        return "%s had no successful %s from %s to %s, with no fault active since %s"
+                .formatted(
+                        stall.series().client(),
+                        stall.series().noun(),
+                        instant(stall.span().from()),
+                        instant(stall.span().to()),
+                        instant(faultFree));
+    }
+
+    private String details(ClientStall stall) {
+        var parts = new ArrayList<String>();
+        if (isBlocked(stall)) {
+            parts.add(
+                    "'%s' has waited since %s"
+                            .formatted(
+                                    quoted(stall.longest().call().begin()),
+                                    instant(stall.longest().from())));
+        }
+        stall.lastFailure()
+                .ifPresent(last ->
+                        parts.add(
+                                "%s failed, the last with '%s'"
+                                        .formatted(
+                                                Quantity.count(stall.failed().size(), "call"),
+                                                quoted(last.call().end().orElseThrow()))));
+        for (var exit : disruptions.fatalExits().stream().limit(LISTED).toList()) {
+            parts.add(
+                    "%s exited at %s with code %s and has no restartAfter"
+                            .formatted(
+                                    exit.actor(),
+                                    instant(exit.time().nanos()),
+                                    ((ProgramExited) exit.what()).code()));
+        }
+        return String.join("; ", parts);
+    }
+
+    /// Whether one call accounts for most of a wait.
+    private static boolean isBlocked(ClientStall stall) {
+        return stall.failed().isEmpty() || stall.longest().length() > stall.span().length() / 2;
+    }
+
+    /// The invocation of the call that hangs, or the last failure.
+    private static int witness(ClientStall stall) {
+        return stall.lastFailure()
+                .filter(_ -> !isBlocked(stall))
+                .map(Attempt::call)
+                .flatMap(it -> it.end())
+                .orElse(stall.longest().call().begin());
+    }
+
+    private Optional<Judgement> held() {
+        return stalls.stream()
+                .filter(it -> it.ending() == Ending.SUCCEEDED)
+                .max(Comparator.comparingLong(ClientStall::waited))
+                .map(slowest ->
+                        new Judgement(
+                                NAME,
+                                Concern.LIVENESS,
+                                Answer.HELD,
+                                "longest wait without a fault: %s (%s)%s"
+                                        .formatted(
+                                                Quantity.time(slowest.waited()),
+                                                slowest.series().client(),
+                                                unchecked())));
+    }
+
+    /// What the run says nothing about.
+    private String unchecked() {
+        var last = periods.getLast();
+        if (last.to() < end) {
+            return "; not checked after %s, when a lasting disruption began"
+                    .formatted(instant(last.to()));
+        }
+        var silent =
+                series.stream()
+                        .filter(calls ->
+                                calls.attempts().stream()
+                                        .noneMatch(it ->
+                                                it.ending() == Ending.SUCCEEDED
+                                                        && it.to() >= last.from()))
+                        .map(it -> it.noun() + " by " + it.client())
+                        .toList();
+        return silent.isEmpty()
+                ? ""
+                : silent.stream()
+                        .limit(LISTED)
+                        .collect(
+                                Collectors.joining(
+                                        ", ",
+                                        "; not confirmed after the last fault: ",
+                                        silent.size() > LISTED
+                                                ? " and " + (silent.size() - LISTED) + " more"
+                                                : ""));
+    }
+
+    private String quoted(int entry) {
+        var line = trace.get(entry).what().toString();
+        return line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line;
+    }
+
+    private static String instant(long nanos) {
+        return Quantity.inMilliseconds(SimTime.format(nanos));
+    }
+}

@@ -1,0 +1,391 @@
+package io.faultline.scenario.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.TraceBuilder;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Which waits of clients violate the progress check, and which a healthy system may cause. Times
+/// are in seconds.
+class ProgressJudgeTest {
+
+    private static final String OK = "returned";
+    private static final String ERROR = "has no answer: java.io.IOException: no leader";
+    private static final List<String> KINDS =
+            List.of("isolation", "wipe", "address-change", "restart");
+
+    private static final Scenario DEFAULT = scenario("{}");
+    private static final Scenario STRICT = scenario("{ progress: 5s }");
+
+    private static Scenario parse(String text) {
+        return new ScenarioParser(Judge.VOCABULARY).parse(new Source("s.yaml", text), Map.of());
+    }
+
+    private static Scenario scenario(String expect) {
+        return parse(
+                """
+                apiVersion: faultline/v2
+                name: s
+                programs:
+                  server: { main: io.faultline.scenario.DefectiveShop }
+                  supervised: { like: server, restartAfter: 50s }
+                phases: { chaos: 10m }
+                faults:
+                  - { at: 1s, isolation: { nodes: [server] } }
+                  - { at: 1s, wipe: { nodes: [server] } }
+                  - { at: 1s, for: 1s, address-change: { nodes: [server] } }
+                  - { at: 1s, restart: { nodes: [server], takes: 1s } }
+                expect: %s
+                """
+                        .formatted(expect));
+    }
+
+    private static final class Story {
+        private record Moment(double time, String actor, Observation what) {}
+
+        private final List<Moment> moments = new ArrayList<>();
+        private int calls;
+        private int faults;
+
+        Story at(double time, String actor, Observation what) {
+            moments.add(new Moment(time, actor, what));
+            return this;
+        }
+
+        Story fault(String kind, double from) {
+            int number = KINDS.indexOf(kind);
+            at(from, "faults", new FaultInjected(number, kind, "", List.of(), ++faults));
+            return at(from, "faults", new FaultTookEffect(number, faults));
+        }
+
+        Story fault(String kind, double from, double to) {
+            fault(kind, from);
+            return at(to, "faults", new FaultHealed(KINDS.indexOf(kind), kind, faults));
+        }
+
+        Story call(String client, double from, String what) {
+            return at(from, client, new Printed("call " + ++calls + ": " + what, false));
+        }
+
+        Story call(String client, double from, double to, String what, String outcome) {
+            call(client, from, what);
+            return at(to, client, new Printed("call " + calls + " " + outcome, false));
+        }
+
+        /// One call each second, before the given end.
+        Story calls(int from, int to, String what, String outcome) {
+            for (int time = from; time < to; time++) {
+                call("client", time, time + 0.1, what, outcome);
+            }
+            return this;
+        }
+
+        Story writes(int from, int to, String outcome) {
+            return calls(from, to, "write x 1", outcome);
+        }
+
+        Trace trace() {
+            var builder = new TraceBuilder();
+            moments.stream()
+                    .sorted(Comparator.comparingDouble(Moment::time))
+                    .forEach(it -> builder.by(it.actor, it.time * 1000, it.what));
+            return builder.build();
+        }
+
+        ProgressJudge check(Scenario scenario, int end) {
+            return ProgressJudge.of(scenario, trace(), SimTime.of(Duration.ofSeconds(end)))
+                    .orElseThrow();
+        }
+
+        Judgement judgement(int end) {
+            return check(DEFAULT, end).judge(true).orElseThrow();
+        }
+
+        Optional<Answer> answer(int end) {
+            return check(DEFAULT, end).judge(true).map(Judgement::answer);
+        }
+    }
+
+    /// Writes work until a fault from 10 s to 12 s.
+    private static Story afterFault(String kind) {
+        return new Story().writes(0, 10, OK).fault(kind, 10, 12);
+    }
+
+    private static Story afterFault() {
+        return afterFault("isolation");
+    }
+
+    @Test
+    void aClientThatKeepsFailingIsAViolation() {
+        var story = afterFault().writes(10, 60, ERROR);
+        var judgement = story.judgement(60);
+        assertThat(judgement.concern()).isEqualTo(Concern.LIVENESS);
+        assertThat(judgement.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(judgement.finding())
+                .isEqualTo(
+                        "client had no successful write from 12.000s to 59.100s, with no fault"
+                                + " active since 12.000s (default of expect.progress: 30.100s): 48"
+                                + " calls failed, the last with 'call 60 "
+                                + ERROR
+                                + "'");
+        assertThat(story.trace().get(judgement.witness().orElseThrow()).what())
+                .hasToString("call 60 " + ERROR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, HELD", "45, VIOLATED"})
+    void aStallThatEndsCountsIfItOutlastedTheBound(int recovery, Answer answer) {
+        var story = afterFault().writes(10, recovery, ERROR).writes(recovery, 60, OK);
+        assertThat(story.answer(60)).contains(answer);
+    }
+
+    @Test
+    void aCallThatHangsIsTheWitness() {
+        var story = afterFault().call("client", 11, "write x 2");
+        var judgement = story.judgement(60);
+        assertThat(judgement.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(judgement.finding()).endsWith("'call 11: write x 2' has waited since 11.000s");
+        assertThat(story.trace().get(judgement.witness().orElseThrow()).what())
+                .hasToString("call 11: write x 2");
+    }
+
+    @Test
+    void neitherReadsNorOtherClientsHideFailingWrites() {
+        var story = afterFault().writes(10, 60, ERROR).calls(10, 60, "read x", OK);
+        assertThat(story.call("other", 30, 31, "write x 3", OK).answer(60))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void eachFaultRestartsTheClock() {
+        var story = afterFault().fault("isolation", 30, 31).writes(10, 55, ERROR);
+        assertThat(story.writes(55, 60, OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void nothingIsCheckedWithoutAFaultOrDuringAPermanentOne() {
+        assertThat(new Story().writes(0, 5, OK).writes(5, 60, ERROR).answer(60)).isEmpty();
+        var story = afterFault().writes(12, 20, OK).fault("isolation", 20).writes(20, 90, ERROR);
+        assertThat(story.judgement(90).answer()).isEqualTo(Answer.HELD);
+        assertThat(story.judgement(90).finding()).contains("not checked after 20.000s");
+    }
+
+    @Test
+    void aRestartWithoutAnEndIsOverWhenItsHostIsBack() {
+        var server = new NodeId("server");
+        var story =
+                new Story()
+                        .writes(0, 10, OK)
+                        .fault("restart", 10)
+                        .at(10, "faults", new NodeCrashed(server))
+                        .at(25, "faults", new NodeRestarted(server, 2))
+                        .writes(10, 60, ERROR);
+        assertThat(story.judgement(60).finding()).contains("no fault active since 25.000s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, VIOLATED", "70, HELD"})
+    void aRetransmissionMayTakeAsLongAsTheOutage(int healed, Answer answer) {
+        var story =
+                new Story()
+                        .writes(0, 10, OK)
+                        .fault("isolation", 10, healed)
+                        .call("client", 10, healed + 55, "write x 2", OK);
+        assertThat(story.answer(200)).contains(answer);
+    }
+
+    @Test
+    void backoffExcusesAtMostTwoMinutes() {
+        var story =
+                new Story()
+                        .writes(0, 10, OK)
+                        .fault("isolation", 10, 400)
+                        .call("client", 10, 540, "write x 2", OK);
+        assertThat(story.answer(600)).contains(Answer.VIOLATED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"isolation, VIOLATED", "address-change, HELD", "wipe, HELD"})
+    void cachedAddressesAndLostDataExcuseALongerStall(String kind, Answer answer) {
+        var story = afterFault(kind).writes(10, 50, ERROR).writes(50, 60, OK);
+        assertThat(story.answer(60)).contains(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, VIOLATED", "40, HELD"})
+    void aSystemMayTakeAsLongAsItsFirstStart(int listens, Answer answer) {
+        var story =
+                new Story()
+                        .at(0, "server", new ProgramStarted(1))
+                        .at(listens, "server", new PortOpened(80))
+                        .writes(40, 50, OK)
+                        .fault("isolation", 50, 52)
+                        .writes(50, 93, ERROR)
+                        .writes(93, 99, OK);
+        assertThat(story.answer(100)).contains(answer);
+    }
+
+    @Test
+    void theClockWaitsForARestartButNotForACrashLoop() {
+        var once = afterFault().at(13, "supervised", new ProgramExited(1)).writes(10, 60, ERROR);
+        assertThat(once.answer(60)).isEmpty();
+        var loop = afterFault().writes(10, 60, ERROR);
+        for (int time = 13; time < 59; time += 2) {
+            loop.at(time, "supervised", new ProgramExited(1));
+            loop.at(time + 1, "supervised", new ProgramStarted(time));
+        }
+        assertThat(loop.answer(60)).contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void aServerThatFailedIsNamedAndOneThatFinishedEndsTheCheck() {
+        for (int code = 0; code < 2; code++) {
+            var story =
+                    afterFault()
+                            .at(0, "server", new ProgramStarted(1))
+                            .at(0, "server", new PortOpened(80))
+                            .at(13, "server", new ProgramExited(code))
+                            .writes(10, 60, ERROR);
+            assertThat(story.check(DEFAULT, 60).judge(true).stream().map(Judgement::finding))
+                    .hasSize(code)
+                    .allMatch(it ->
+                            it.endsWith("exited at 13.000s with code 1 and has no restartAfter"));
+        }
+    }
+
+    @Test
+    void anIdleClientDoesNotWait() {
+        var story =
+                afterFault()
+                        .writes(12, 13, ERROR)
+                        .writes(100, 101, ERROR)
+                        .writes(200, 201, OK)
+                        .call("reader", 250, 251, "list s server", OK);
+        assertThat(story.answer(300)).contains(Answer.HELD);
+    }
+
+    @Test
+    void aClientThatHasEndedIsNamedAsNotConfirmed() {
+        var story =
+                afterFault()
+                        .call("client", 11, "write x 2")
+                        .at(13, "client", new ProgramExited(0))
+                        .call("other", 20, 21, "read x", OK);
+        assertThat(story.judgement(90).answer()).isEqualTo(Answer.HELD);
+        assertThat(story.judgement(90).finding())
+                .endsWith("not confirmed after the last fault: write by client");
+    }
+
+    @Test
+    void aCallWithoutAnOutcomeEndsWithTheNextCall() {
+        var story = afterFault().call("client", 11, "write x 2").calls(13, 60, "read x", OK);
+        assertThat(story.answer(60)).contains(Answer.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "returned false, HELD",
+        "was refused: POST shop:80/orders got status 409, ",
+        "was refused: POST shop:80/orders got status 503, VIOLATED",
+        "was refused: POST shop:80/orders could not connect, VIOLATED",
+        "was refused: java.net.ConnectException, VIOLATED"
+    })
+    void aRefusalIsAResponseUnlessTheServiceIsUnavailable(String outcome, Answer answer) {
+        assertThat(afterFault().calls(10, 60, "swap x 1 2", outcome).answer(60))
+                .isEqualTo(Optional.ofNullable(answer));
+    }
+
+    @Test
+    void aClientMayWaitForALockOnlyWhileItIsHeld() {
+        var story =
+                afterFault()
+                        .writes(12, 13, OK)
+                        .call("holder", 1, 2, "acquire l", OK)
+                        .call("client", 14, "acquire l");
+        assertThat(story.answer(90)).contains(Answer.HELD);
+        assertThat(story.call("holder", 40, 41, "release l", OK).judgement(90).finding())
+                .startsWith("client had no successful call on lock l from 40.000s to 90.000s");
+    }
+
+    @Test
+    void aTakeMayBlockAndAStandbyMayAlwaysFail() {
+        var story = afterFault().writes(12, 60, OK).call("consumer", 5, "take q");
+        for (int time = 0; time < 60; time++) {
+            story.call("standby", time, time + 0.1, "write x 1", ERROR);
+        }
+        assertThat(story.answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void aStallThatTheRunIsTooShortToDecideIsOnlyAFinding() {
+        var story = afterFault().writes(10, 20, ERROR).call("other", 13, 14, "read x", OK);
+        var check = story.check(DEFAULT, 20);
+        assertThat(check.judge(true)).isEmpty();
+        assertThat(check.found().orElseThrow().sentence())
+                .contains("8 calls failed", "progress is undecided, because 30.100s is allowed");
+        assertThat(check.found().orElseThrow().forbidden()).isEmpty();
+        assertThat(afterFault().writes(10, 20, OK).check(DEFAULT, 20).found()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 30, HELD", "19, 30, VIOLATED", "15, 15, INCONCLUSIVE", "12, 12, INCONCLUSIVE"})
+    void aConfiguredBoundIsExactAndMustBeTested(int recovery, int end, Answer answer) {
+        var story = afterFault("wipe").writes(10, recovery, ERROR).writes(recovery, end, OK);
+        assertThat(story.check(STRICT, end).judge(true).map(Judgement::answer)).contains(answer);
+    }
+
+    @Test
+    void theCheckCanBeTurnedOff() {
+        var off = scenario("{ progress: off }");
+        assertThat(ProgressJudge.of(off, afterFault().trace(), SimTime.ZERO)).isEmpty();
+        assertThat(off.expect().isEmpty()).isTrue();
+        assertThat(STRICT.expect().isEmpty()).isFalse();
+        assertThat(parse(ScenarioWriter.write(off))).isEqualTo(off);
+    }
+
+    @Test
+    void theSettingMustBePositiveAndRequiresPrograms() {
+        assertThatThrownBy(() -> scenario("{ progress: 0s }")).hasMessageContaining("progress");
+        var model =
+                """
+                apiVersion: faultline/v2
+                name: s
+                topology: { partitions: 3 }
+                phases: { chaos: 1s }
+                expect: { progress: 5s }
+                """;
+        assertThatThrownBy(() -> parse(model)).hasMessageContaining("'progress' requires programs");
+    }
+}
