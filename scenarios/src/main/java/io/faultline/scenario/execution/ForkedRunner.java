@@ -120,9 +120,7 @@ final class ForkedRunner implements Runner {
             // there should be much of them.
             options.add("-XX:MetaspaceSize=256m");
             options.add("-XX:ReservedCodeCacheSize=256m");
-            // Loading classes is dominated by cache and TLB misses in the JVM's own tables.
-            options.add("-XX:+UnlockExperimentalVMOptions");
-            options.add("-XX:SymbolTableSize=262144");
+            // Huge pages save about a tenth of the first run.
             if (Files.isDirectory(HUGE_PAGES)) {
                 options.add("-XX:+UseTransparentHugePages");
             }

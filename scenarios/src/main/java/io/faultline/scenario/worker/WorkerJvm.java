@@ -53,10 +53,7 @@ final class WorkerJvm implements AutoCloseable {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
         command.addAll(List.of("-cp", classPath(), JobMain.class.getName()));
-        var builder = new ProcessBuilder(command);
-        // Huge pages for malloc, which holds the JVM's symbols. Other C libraries ignore it.
-        builder.environment().putIfAbsent("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
-        process = builder.start();
+        process = new ProcessBuilder(command).start();
         listener = Thread.ofPlatform().daemon().name("complaints").start(this::listen);
         try {
             jobs = Wire.to(new BufferedOutputStream(process.getOutputStream()));
