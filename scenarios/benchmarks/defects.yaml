@@ -29,3 +29,49 @@ defects:
     scenario: ../../docs/examples/applications/curator/two-leaders.yaml
     control: { curator: 5.7.0 }
     report: https://github.com/apache/curator/issues/1211
+  - name: zookeeper-2332
+    scenario: ../../docs/examples/applications/zookeeper/standalone.yaml
+    control: { release: 3.9.4 }
+    check: eventually programs-up
+    report: https://github.com/apache/zookeeper/pull/2141
+  - name: curator-202
+    scenario: ../../docs/examples/applications/curator-recipes/selector.yaml
+    control: { release: 2.8.0 }
+    report: https://github.com/apache/curator/issues/723
+  - name: curator-315
+    scenario: ../../docs/examples/applications/curator-recipes/semaphore.yaml
+    control: { release: 2.11.0 }
+    report: https://github.com/apache/curator/issues/835
+  - name: okhttp-3146
+    scenario: ../../docs/examples/applications/okhttp/okhttp.yaml
+    control: { release: 3.14.5 }
+    report: https://github.com/square/okhttp/issues/3146
+  - name: h2-2049
+    scenario: ../../docs/examples/applications/h2-mvstore/h2-mvstore.yaml
+    control: { release: 1.4.200 }
+    check: no-acknowledged-write-lost
+    report: https://github.com/h2database/h2database/pull/2049
+  - name: microraft-54
+    scenario: ../../docs/examples/applications/microraft/microraft.yaml
+    control: { release: "0.9" }
+    check: exactly-once
+    report: https://github.com/MicroRaft/MicroRaft/pull/54
+  - name: quartz-145
+    scenario: ../../docs/examples/applications/quartz/quartz.yaml
+    control: { release: 2.3.2 }
+    check: "no printed {line: /trigger is BLOCKED/} between 70.000s and 80.000s"
+    report: https://github.com/quartz-scheduler/quartz/issues/145
+  - name: kafka-17754
+    scenario: ../../docs/examples/applications/kafka-transactions/kafka-transactions.yaml
+    control: { transactionVersion: 2 }
+    check: exactly-once
+    report: https://issues.apache.org/jira/browse/KAFKA-17754
+  - name: tape-67
+    scenario: ../../docs/examples/applications/tape/tape.yaml
+    control: { major: 2 }
+    report: https://github.com/square/tape/pull/67
+  # The same symptom has a second cause, which only the example's election timeout avoids.
+  - name: jgroups-raft-306
+    scenario: ../../docs/examples/applications/jgroups-raft/no-leader.yaml
+    control: { release: 1.1.4.Final, electionTimeout: true }
+    report: https://github.com/jgroups-extras/jgroups-raft/issues/306

@@ -34,6 +34,7 @@ programs:
     main: Reader.java
     arguments: ["zk1:2181", "zk2:2181", "zk3:2181"]
     starts: 75s
+roles: { leader: { listensOn: 2888 } }
 phases: { warmup: 5s, chaos: 60s, quiet: 35s }
 swarm: { faults: 20, nodes: [zk1, zk2, zk3], kinds: [kill, pause, isolation, partial-split, slow-disk] }
 expect:
