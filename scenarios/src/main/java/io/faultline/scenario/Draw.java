@@ -357,18 +357,22 @@ final class Draw {
     }
 
     private List<NodeId> victimNodes() {
-        var chosen = aim.isEmpty() ? victims(nodes()) : aim;
+        var chosen =
+                aim.isEmpty()
+                        ? victims(nodes())
+                        : aim.subList(0, Math.clamp(mostVictims(aim.size()), 1, aim.size()));
         aim = List.of();
         return chosen;
     }
 
     /// As many as the budget of the scenario may still let be struck.
     private <T> List<T> victims(List<T> values) {
+        return some(values, 1, mostVictims(values.size()));
+    }
+
+    private int mostVictims(int candidates) {
         int partitions = system.topology().partitions();
-        return some(
-                values,
-                1,
-                system.budget().map(budget -> budget.allowed(partitions)).orElse(values.size()));
+        return system.budget().map(budget -> budget.allowed(partitions)).orElse(candidates);
     }
 
     private <T> List<T> some(List<T> values) {

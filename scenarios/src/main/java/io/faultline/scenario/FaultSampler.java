@@ -12,6 +12,7 @@ import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.Mode;
 import io.faultline.model.fault.NamedRole;
 import io.faultline.model.fault.Selector;
+import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Names;
 
 import java.util.List;
@@ -59,12 +60,16 @@ public final class FaultSampler {
 
     /// The kinds that may be sampled.
     public List<String> kinds() {
+        boolean areDefault =
+                swarm.kinds().isEmpty()
+                        || scenario.clients().isPresent()
+                                && ClientDefaults.areDefaultKinds(swarm.kinds());
         var further =
                 FURTHER_KINDS.stream()
-                        .filter(kind -> swarm.kinds().isEmpty() && targets.admitsKind(kind))
+                        .filter(kind -> areDefault && targets.admitsKind(kind))
                         .map(Kind::name)
                         .filter(kind -> !swarm.without().contains(kind));
-        return Stream.concat(swarm.permitted(scenario).stream(), further).toList();
+        return Stream.concat(swarm.permitted(scenario).stream(), further).distinct().toList();
     }
 
     /// Whether a fault of this kind takes its victims out of service, whatever they do.

@@ -67,6 +67,15 @@ public record Written(
         return new ScenarioParser().read(edited(changes, problems), folder, problems);
     }
 
+    /// The same file with further `--set` options, applied together.
+    ///
+    /// @throws ScenarioException if the result is invalid
+    public Written withSettings(Map<String, String> sets) {
+        var problems = new Problems();
+        return new ScenarioParser()
+                .read(ScenarioParser.OVERRIDES.apply(tree, sets, problems), folder, problems);
+    }
+
     /// The paths of the parameters that nothing refers to after some changes.
     public List<String> unusedAfter(Map<String, Optional<String>> changes) {
         return Parameters.unused(edited(changes, new Problems()), ScenarioParser.PARAMS).stream()

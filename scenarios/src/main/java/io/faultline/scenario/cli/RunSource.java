@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -121,14 +122,15 @@ final class RunSource {
                     "faultline: these results come from faultline %s, but this is %s"
                             .formatted(run.madeBy(), Version.text()));
         }
-        var scenario = source.read(run.source(), run.settings()).withSeed(run.seed());
+        source.startWith(run.settings());
+        var scenario = source.read(run.source(), Map.of()).withSeed(run.seed());
         var changes = changes(run, scenario);
         changes.ifPresent(
                 it -> err.println("faultline: these results come from a different build: " + it));
         return new Meant(
                 scenario,
                 Optional.of(run).filter(_ -> !source.isChanged()),
-                "./faultline run " + source.arguments(run.scenario().toString(), run.settings()),
+                "./faultline run " + source.arguments(run.scenario().toString(), Map.of()),
                 changes.isPresent());
     }
 

@@ -83,6 +83,12 @@ final class ScenarioSource {
     private CommandSpec spec;
 
     private final Set<String> remarked = new HashSet<>();
+    private Map<String, String> recorded = Map.of();
+
+    /// Applies the settings of a recorded run before those of the command line.
+    void startWith(Map<String, String> settings) {
+        recorded = settings;
+    }
 
     /// Reads the scenario, with what is changed in it.
     Scenario read() {
@@ -145,7 +151,7 @@ final class ScenarioSource {
     }
 
     private Map<String, String> with(Map<String, String> further) {
-        var all = new LinkedHashMap<String, String>();
+        var all = new LinkedHashMap<>(recorded);
         for (var set : sets) {
             int equals = set.indexOf('=');
             if (equals < 1) {

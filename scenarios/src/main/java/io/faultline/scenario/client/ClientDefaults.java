@@ -35,6 +35,11 @@ public final class ClientDefaults {
 
     private ClientDefaults() {}
 
+    /// Whether these are the kinds of faults that a swarm gets by default.
+    public static boolean areDefaultKinds(List<String> kinds) {
+        return FAULTS.equals(kinds);
+    }
+
     /// Hides the placeholders of requests from the substitution of parameters.
     public static Mapping escapePlaceholders(Mapping scenario) {
         return scenario.get(CLIENTS)

@@ -27,8 +27,9 @@ import java.util.TreeSet;
 /// @param moments a sample of the occurrences of triggers during chaos
 public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
 
-    /// These bound the size of a run's record.
-    private static final int MAX_FEATURES = 2000;
+    /// These bound the size of a run's record. Each source has one quota for the warm-up and
+    /// another for the rest, so that verbose start-up logs cannot hide a recovery.
+    private static final int FEATURES_PER_QUOTA = 2000;
 
     private static final int TRIGGERS_PER_SOURCE = 24;
     private static final int MOMENTS_PER_TRIGGER = 3;
@@ -61,6 +62,10 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
         private final Map<Trigger, List<Moment>> moments = new LinkedHashMap<>();
         private final Map<String, Life> lives = new HashMap<>(); // looked up, never iterated
 
+        private final Map<Quota, Integer> used = new HashMap<>(); // looked up, never iterated
+
+        private record Quota(Trigger.Source source, boolean isWarmup) {}
+
         /// One process, from its start.
         private static final class Life {
             private final Set<Trigger> reached = new HashSet<>(); // looked up, never iterated
@@ -86,10 +91,14 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
 
         private void add(Trigger trigger, String host, SimTime time) {
             var life = lives.computeIfAbsent(host, _ -> new Life());
-            if (features.size() < MAX_FEATURES && life.reached.add(trigger)) {
+            var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
+            var quota = new Quota(trigger.source(), at.isNegative());
+            if (used.getOrDefault(quota, 0) < FEATURES_PER_QUOTA && life.reached.add(trigger)) {
+                int before = features.size();
                 features.add(trigger.fingerprint());
                 features.add(1_000_003 * life.latest ^ trigger.fingerprint());
                 life.latest = trigger.fingerprint();
+                used.merge(quota, features.size() - before, Integer::sum);
             }
             if (trigger.source() == Trigger.Source.PRINTED) {
                 if (time.nanos() - life.printed < BURST) {
@@ -97,7 +106,6 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
                 }
                 life.printed = time.nanos();
             }
-            var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
             if (!at.isNegative() && at.compareTo(phases.chaos()) < 0) {
                 moments.computeIfAbsent(trigger, _ -> new ArrayList<>())
                         .add(new Moment(trigger, host, at));

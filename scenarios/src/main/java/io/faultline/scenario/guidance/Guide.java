@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Plans runs from the feedback of earlier ones. A plan is either new, or replays a run of the
 /// corpus up to a moment and continues with other faults. Both aim faults at known triggers.
@@ -20,6 +21,9 @@ public final class Guide {
     /// The fraction of plans that vary an earlier one.
     private static final double VARIATIONS = 0.3;
 
+    /// The fraction of new plans with idle periods and bursts.
+    private static final double VARIED_LOAD = 0.3;
+
     /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
     /// start within this time after its moment, and times no new ones there.
     private static final Duration LOOKAHEAD = Duration.ofMillis(1001);
@@ -29,6 +33,7 @@ public final class Guide {
 
     private final FaultSampler sampler;
     private final Duration chaos;
+    private final boolean mayVaryLoad;
     private final Corpus corpus = new Corpus();
 
     /// @throws IllegalArgumentException if the guide does not [apply][#appliesTo]
@@ -39,6 +44,10 @@ public final class Guide {
         }
         this.sampler = FaultSampler.of(scenario).orElseThrow();
         this.chaos = scenario.phases().chaos();
+        // Thresholds may presume the load that the scenario states.
+        this.mayVaryLoad =
+                scenario.programs().orElseThrow().varyLoad().isEmpty()
+                        && scenario.thresholds().isEmpty();
     }
 
     /// Whether a scenario generates faults for programs, and has time to inject them.
@@ -56,26 +65,31 @@ public final class Guide {
     /// The plan for a seed of the search.
     public GuidedPlan plan(long seed) {
         var dice = new Dice(new RandomStreams(seed).stream("guide"));
-        var builder = new PlanBuilder(sampler, chaos, (seed * GOLDEN_RATIO >>> 11) * 0x1p-53, dice);
+        double pace = (seed * GOLDEN_RATIO >>> 11) * 0x1p-53;
         var branch =
                 dice.chance(VARIATIONS)
                         ? corpus.chooseBranch(it -> prefix(it).size() < sampler.limit(), dice)
                         : Optional.<Branch>empty();
-        if (branch.isEmpty()) {
-            fill(builder, 0, sampler.limit(), dice);
-            return new GuidedPlan(seed, sampler.ownFaults(seed), builder.faults());
+        if (branch.isPresent()) {
+            return variation(branch.get(), pace, dice);
         }
-        var parent = branch.get().plan();
-        var moment = branch.get().moment();
-        var faults = new ArrayList<>(prefix(branch.get()));
-        builder.addAimed(moment.trigger(), moment.host(), moment.at().toMillis());
-        fill(
-                builder,
-                moment.at().plus(LOOKAHEAD).toMillis() + 1,
-                sampler.limit() - faults.size(),
-                dice);
+        var builder = new PlanBuilder(sampler, 0, chaos, pace, dice);
+        fill(builder, sampler.limit(), dice);
+        boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD);
+        return new GuidedPlan(seed, variesLoad, sampler.ownFaults(seed), builder.faults());
+    }
+
+    private GuidedPlan variation(Branch branch, double pace, Dice dice) {
+        var parent = branch.plan();
+        var moment = branch.moment();
+        var faults = new ArrayList<>(prefix(branch));
+        long earliest = moment.at().plus(LOOKAHEAD).toMillis() + 1;
+        int slots = earliest < chaos.toMillis() ? sampler.limit() - faults.size() - 1 : 0;
+        var builder = new PlanBuilder(sampler, earliest, chaos, pace, dice);
+        builder.addAimed(moment.trigger(), moment.host(), moment.at().toMillis(), slots == 0);
+        fill(builder, slots, dice);
         faults.addAll(builder.faults());
-        return new GuidedPlan(parent.seed(), parent.own(), faults);
+        return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.own(), faults);
     }
 
     /// The faults of a plan up to the last one that can affect the run before the moment.
@@ -89,21 +103,14 @@ public final class Guide {
         return faults.subList(0, count);
     }
 
-    /// Fills a plan up to a limit: up to half with aimed faults, and the rest with timed ones.
-    private void fill(PlanBuilder builder, long from, int limit, Dice dice) {
-        long left = chaos.toMillis() - from;
-        int aimed =
-                left <= 0
-                        ? 0
-                        : (int) Math.round((limit - builder.size()) * dice.uniform(0.1, 0.45));
-        for (int i = 0; i < aimed; i++) {
-            corpus.chooseTrigger(dice)
-                    .ifPresent(trigger ->
-                            builder.addAimed(
-                                    trigger,
-                                    dice.any(corpus.hosts(trigger)),
-                                    from + (long) dice.uniform(0, 0.8 * left)));
-        }
-        builder.addTimed(from, limit - builder.size());
+    /// Adds up to so many faults. Fewer than half of them are aimed.
+    private void fill(PlanBuilder builder, int slots, Dice dice) {
+        var triggers =
+                Stream.generate(() -> corpus.chooseTrigger(dice))
+                        .limit(Math.round(slots * dice.uniform(0.1, 0.45)))
+                        .flatMap(Optional::stream)
+                        .toList();
+        builder.addTimed(slots - triggers.size());
+        triggers.forEach(trigger -> builder.addAimed(trigger, corpus.hosts(trigger)));
     }
 }

@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 /// How one run of a guided search differs from the searched scenario.
 ///
 /// @param seed the seed of the run; a variation has that of the plan that it varies
+/// @param variesLoad whether it turns on `programs.varyLoad`
 /// @param own the scenario's own faults
 /// @param generated roughly in order of their start, so that a prefix keeps its positions, and with
 ///   them its random numbers
-public record GuidedPlan(long seed, List<PlannedFault> own, List<PlannedFault> generated) {
+public record GuidedPlan(
+        long seed, boolean variesLoad, List<PlannedFault> own, List<PlannedFault> generated) {
 
     public GuidedPlan {
         own = List.copyOf(own);
@@ -34,6 +36,9 @@ public record GuidedPlan(long seed, List<PlannedFault> own, List<PlannedFault> g
     public Scenario applyTo(Scenario searched) {
         return Changed.in(
                 searched.withSeed(seed),
+                "programs",
+                searched.programs()
+                        .map(it -> variesLoad ? Changed.in(it, "varyLoad", Optional.of(true)) : it),
                 "faults",
                 faults(),
                 "swarm",
@@ -47,6 +52,9 @@ public record GuidedPlan(long seed, List<PlannedFault> own, List<PlannedFault> g
         var settings = new LinkedHashMap<String, String>();
         settings.put("seed", Long.toString(seed));
         settings.put("swarm", "null");
+        if (variesLoad) {
+            settings.put("programs.varyLoad", "true");
+        }
         settings.put("observe.systemCalls", "true");
         settings.put("faults", YamlWriter.flow(Parameters.protect(Unbinder.any(faults()))));
         return settings;

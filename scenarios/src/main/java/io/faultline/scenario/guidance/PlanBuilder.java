@@ -47,6 +47,7 @@ final class PlanBuilder {
 
     private final FaultSampler sampler;
     private final Dice dice;
+    private final long earliest;
     private final long chaos;
     private final double tempo;
     private final List<String> kinds;
@@ -59,10 +60,12 @@ final class PlanBuilder {
     /// @param down the hosts that it takes out of service
     private record Strike(long from, long to, List<NodeId> down) {}
 
+    /// @param earliest no timed fault starts before this
     /// @param pace from 0 for the fastest tempo to 1 for the slowest
-    PlanBuilder(FaultSampler sampler, Duration chaos, double pace, Dice dice) {
+    PlanBuilder(FaultSampler sampler, long earliest, Duration chaos, double pace, Dice dice) {
         this.sampler = sampler;
         this.dice = dice;
+        this.earliest = earliest;
         this.chaos = chaos.toMillis();
         this.tempo = Math.max(1, this.chaos * FASTEST * StrictMath.pow(SLOWEST / FASTEST, pace));
         this.kinds = enabledKinds();
@@ -88,20 +91,16 @@ final class PlanBuilder {
         return faults.stream().sorted(Comparator.comparing(PlannedFault::earliest)).toList();
     }
 
-    int size() {
-        return faults.size();
-    }
-
-    /// Adds up to `slots` timed faults after `from`. They repeat if the load needs more than that.
-    void addTimed(long from, int slots) {
-        long left = chaos - from;
+    /// Adds up to `slots` timed faults. They repeat if the load needs more than that.
+    void addTimed(int slots) {
+        long left = chaos - earliest;
         if (left < 1 || slots < 1) {
             return;
         }
         int limit = faults.size() + slots;
         if (slots > 1 && dice.chance(LAGGARD)) {
-            long start = from + (long) dice.uniform(0, 0.6 * left);
-            addTimed(start, 1 + (long) dice.uniform(0.3 * left, left), 1, true);
+            long start = earliest + (long) dice.uniform(0, 0.6 * left);
+            addTimed(start, 1 + (long) dice.uniform(0.3 * left, left), 1);
         }
         double budget =
                 left
@@ -110,26 +109,27 @@ final class PlanBuilder {
         int repeats = Math.clamp((long) Math.ceil(budget / (1.5 * tempo * slots)), 1, MAX_REPEATS);
         for (int i = 0; i < slots && faults.size() < limit && budget > 0; i++) {
             long length = length();
-            budget -=
-                    addTimed(
-                            start(from, length),
-                            length,
-                            length > 3 * tempo ? 1 : repeats,
-                            i == 0 || dice.chance(0.5));
+            budget -= addTimed(start(length), length, length > 3 * tempo ? 1 : repeats);
         }
     }
 
+    /// The first fault is an outage of named hosts, so that the plan is certain to take effect.
+    ///
     /// @return the load that it adds, in milliseconds of one host's outage
-    private double addTimed(long start, long length, int repeats, boolean needsOutage) {
-        long period = length + (long) (tempo * dice.logUniform(0.5, 6)) + 1;
-        long times = Math.min(repeats, (chaos - start - 1) / period + 1);
-        long end = Math.min(chaos, start + (times - 1) * period + length);
+    private double addTimed(long start, long length, int repeats) {
+        boolean isFirst = strikes.isEmpty();
         var victims = victims(start);
         var fault =
-                fault(victims, needsOutage).map(it -> length > 3 * tempo ? it : perhapsAtRole(it));
+                fault(victims, isFirst || dice.chance(0.5))
+                        .map(it -> isFirst || length > 3 * tempo ? it : perhapsAtRole(it));
         if (fault.isEmpty()) {
             return 0;
         }
+        long period = length + (long) (tempo * dice.logUniform(0.5, 6)) + 1;
+        // A periodic fault first strikes one period after the start of its window.
+        long times =
+                start - period < earliest ? 1 : Math.min(repeats, (chaos - start - 1) / period + 1);
+        long end = Math.min(chaos, start + (times - 1) * period + length);
         faults.add(
                 times == 1
                         ? new PlannedFault(new During(span(start, end)), fault.get())
@@ -137,7 +137,7 @@ final class PlanBuilder {
                                 new Every(Duration.ofMillis(period)),
                                 Optional.of(new Constant(length * NANOS)),
                                 Optional.empty(),
-                                Optional.of(span(start, end)),
+                                Optional.of(span(start - period, end)),
                                 Optional.empty(),
                                 fault.get()));
         boolean isOutage = FaultSampler.isOutage(Kind.name(fault.get()));
@@ -174,17 +174,17 @@ final class PlanBuilder {
     }
 
     /// Often shortly after the start or end of another fault; else anywhere.
-    private long start(long from, long length) {
+    private long start(long length) {
         if (!strikes.isEmpty() && dice.chance(0.3)) {
             var other = dice.any(strikes);
             long soon =
                     (dice.chance(0.4) ? other.from : other.to)
                             + (long) (tempo * dice.logUniform(0.01, 1));
-            if (soon >= from && soon < chaos - Math.min(length, tempo) / 2) {
+            if (soon >= earliest && soon < chaos - Math.min(length, tempo) / 2) {
                 return soon;
             }
         }
-        return (long) dice.uniform(from, Math.max(from, chaos - length / 2 - 1));
+        return (long) dice.uniform(earliest, Math.max(earliest, chaos - length / 2 - 1));
     }
 
     /// Mostly near the tempo, but brief and long faults occur in every plan.
@@ -201,16 +201,44 @@ final class PlanBuilder {
         return Math.max(1, (long) length);
     }
 
+    /// Adds a fault that follows a trigger. Mostly its window opens with the start or end of a
+    /// timed fault, because rare triggers occur while the system reacts to one.
+    ///
+    /// @param hosts those on which the trigger is known to occur
+    void addAimed(Trigger trigger, List<String> hosts) {
+        if (strikes.isEmpty() || dice.chance(0.3)) {
+            addAimed(
+                    trigger,
+                    dice.any(hosts),
+                    (long) dice.uniform(earliest, earliest + 0.8 * (chaos - earliest)),
+                    false);
+            return;
+        }
+        var strike = dice.any(strikes);
+        var returning = hosts.stream().filter(it -> strike.down.contains(new NodeId(it))).toList();
+        if (strike.to < chaos && !returning.isEmpty() && dice.chance(0.6)) {
+            addAimed(trigger, dice.any(returning), strike.to, false);
+        } else {
+            addAimed(trigger, dice.any(hosts), strike.from, false);
+        }
+    }
+
     /// Adds a fault that follows a trigger on a host, from a time on.
-    void addAimed(Trigger trigger, String host, long from) {
+    ///
+    /// @param mustTakeEffect whether it has to be an immediate outage of named hosts
+    void addAimed(Trigger trigger, String host, long from, boolean mustTakeEffect) {
         int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
         var victims = victims(new NodeId(host));
-        fault(victims, dice.chance(0.6))
-                .map(it -> victims.contains(new NodeId(host)) ? it : perhapsAtRole(it))
+        var delay = mustTakeEffect ? new Constant(0) : delay();
+        fault(victims, mustTakeEffect || dice.chance(0.6))
+                .map(it ->
+                        mustTakeEffect || victims.contains(new NodeId(host))
+                                ? it
+                                : perhapsAtRole(it))
                 .ifPresent(fault ->
                         faults.add(
                                 new PlannedFault(
-                                        trigger.on(host, delay()),
+                                        trigger.on(host, delay),
                                         Optional.of(new Constant(length() * NANOS)),
                                         Optional.empty(),
                                         Optional.of(span(from, chaos)),
@@ -237,8 +265,10 @@ final class PlanBuilder {
     private Optional<Fault> fault(List<NodeId> victims, boolean isOutage) {
         var choices = isOutage ? preferOutages(kinds) : kinds;
         for (int i = 0; i < ATTEMPTS; i++) {
+            // Some kinds cannot strike all hosts at once.
+            var hosts = i < ATTEMPTS / 2 ? victims : victims.subList(0, 1);
             var fault =
-                    sampler.sample(dice.any(choices), victims, dice.uniform(0.3, 1), dice.random());
+                    sampler.sample(dice.any(choices), hosts, dice.uniform(0.3, 1), dice.random());
             if (fault.isPresent()) {
                 return fault;
             }

@@ -14,6 +14,9 @@ final class Templates {
 
     private static final String SPECIAL = "\\.[]{}()*+?^$|";
 
+    /// Possessive, so that a name with many variable words cannot cause backtracking.
+    private static final String ANY_WORD = "[\\w-]++";
+
     private Templates() {}
 
     /// The longest stretch of constant words. Indented lines, as in stack traces, have none.
@@ -53,8 +56,8 @@ final class Templates {
         var expression = new StringBuilder("^");
         for (int at = 0; at < name.length(); ) {
             int end = wordEnd(name, at, name.length());
-            expression.append(
-                    isConstant(name, at, end) ? quoted(name.substring(at, end)) : "[^/.]+");
+            boolean isVariable = isWordPart(name.charAt(at)) && !isConstant(name, at, end);
+            expression.append(isVariable ? ANY_WORD : quoted(name.substring(at, end)));
             at = end;
         }
         return expression.append('$').toString();
@@ -70,7 +73,7 @@ final class Templates {
     }
 
     private static boolean isWordPart(char c) {
-        return c == '-' || c == '_' || Character.isLetterOrDigit(c) || Character.isSurrogate(c);
+        return c == '-' || c == '_' || c < 128 && Character.isLetterOrDigit(c);
     }
 
     private static boolean isConstant(String text, int from, int to) {

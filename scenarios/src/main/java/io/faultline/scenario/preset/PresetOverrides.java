@@ -28,7 +28,7 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
     public static final String AT = "protocol.preset";
 
     /// Applies settings in order, so that one may choose the preset that the next one changes.
-    /// `null` removes a top-level key.
+    /// `null` removes a top-level key, and with it the parameters that have lost their last use.
     public Mapping apply(Mapping root, Map<String, String> sets, Problems problems) {
         var changed = root;
         for (var set : sets.entrySet()) {
@@ -36,7 +36,7 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
             var place = Place.whole("--set " + name + "=" + set.getValue());
             var path = path(changed, name);
             var preset = preset(changed);
-            if (keys.contains(name) && "null".equals(set.getValue())) {
+            if (isRemoval(name, set.getValue())) {
                 changed = Overrides.remove(changed, name);
             } else if (path.isEmpty() && preset.isPresent() && isForeign(changed, name)) {
                 var known = new ArrayList<>(Presets.parameters(preset.get()).keySet());
@@ -57,7 +57,24 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
                                 problems);
             }
         }
-        return changed;
+        return sets.entrySet().stream()
+                        .anyMatch(it -> isRemoval(it.getKey().strip(), it.getValue()))
+                ? withoutNewlyUnused(root, changed)
+                : changed;
+    }
+
+    private boolean isRemoval(String name, String value) {
+        return keys.contains(name) && "null".equals(value);
+    }
+
+    private Mapping withoutNewlyUnused(Mapping before, Mapping after) {
+        var unused = new ArrayList<>(Parameters.unused(after, parameters));
+        unused.removeAll(Parameters.unused(before, parameters));
+        var pruned = after;
+        for (var name : unused) {
+            pruned = Overrides.remove(pruned, parameters + "." + name);
+        }
+        return pruned;
     }
 
     /// The path at which a setting of the system is written, or would be: its entry in `preset`, or

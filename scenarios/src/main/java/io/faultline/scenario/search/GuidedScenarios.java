@@ -13,9 +13,7 @@ import io.faultline.scenario.format.YamlWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /// Writes each run of a guided search that is not clean as a self-contained scenario file.
 ///
@@ -39,12 +37,6 @@ public record GuidedScenarios(Written searched, Path directory) {
                 .parse(new Source(searched.name(), ScenarioWriter.write(searched)), settings);
     }
 
-    private static Written apply(Written searched, Map<String, String> settings) {
-        var changes = new LinkedHashMap<String, Optional<String>>();
-        settings.forEach((key, value) -> changes.put(key, Optional.of(value)));
-        return searched.with(changes);
-    }
-
     /// Writes the files of a report.
     public void write(SearchReport report) throws IOException {
         if (report.guided().isEmpty()) {
@@ -53,7 +45,7 @@ public record GuidedScenarios(Written searched, Path directory) {
         var settings = report.guided().get().settings();
         for (var seeds : report.failingSeeds().values()) {
             for (long seed : seeds) {
-                write(apply(searched, settings.get(seed)), directory.resolve(file(seed)));
+                write(searched.withSettings(settings.get(seed)), directory.resolve(file(seed)));
             }
         }
     }

@@ -23,11 +23,11 @@ class GuidedSearchTest {
             """
             apiVersion: faultline/v2
             name: lease
-            params: { fixed: false }
+            params: { fixed: false, most: 8 }
             programs:
               server: { main: "%s", arguments: [$fixed] }
             phases: { chaos: 20s, quiet: 1s }
-            swarm: { faults: 8, kinds: [pause] }
+            swarm: { faults: $most, kinds: [pause] }
             expect: { observed: [{ printed: { line: /expired/ }, count: 0 }] }
             """;
 

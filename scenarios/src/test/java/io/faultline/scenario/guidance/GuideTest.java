@@ -3,6 +3,7 @@ package io.faultline.scenario.guidance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.Kind;
+import io.faultline.model.fault.Isolation;
 import io.faultline.scenario.After;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
@@ -88,6 +89,15 @@ class GuideTest {
                             .extracting(Kind::name)
                             .isSubsetOf("kill", "partial-split", "message-loss");
                 });
+    }
+
+    @Test
+    void evenThePlansOfOneFaultHaveAnOutageOfNamedHosts() {
+        var settings = Map.of("swarm", "{ faults: 1, kinds: [isolation, slow-disk] }");
+
+        assertThat(plans(parse(settings)))
+                .extracting(it -> it.generated().getFirst().fault())
+                .allSatisfy(it -> assertThat(((Isolation) it).nodes().role()).isEmpty());
     }
 
     @Test

@@ -37,6 +37,11 @@ class TemplatesTest {
     }
 
     @Test
+    void wildcardsInFileNamesDoNotBacktrack() {
+        assertThat(Templates.file("/%2Fa%2Fb.tmp")).isEqualTo("^/%[\\w-]++%[\\w-]++\\.tmp$");
+    }
+
+    @Test
     void aTemplateMatchesTheTextItWasMadeFrom() {
         var alphabet = "abcdefgh    1-_./\\[](){}*+?^$|é😀\t'\"".codePoints().toArray();
         var random = new Random(1);
