@@ -616,3 +616,76 @@ defects:
     helped: |
       No release has a fix. As a control, the servers are killed at the same times without losing power.
     settings: { swarm.kinds: "[kill]" }
+  jgroups-raft-after-merge:
+    title: "jgroups-raft 1.1.4: no leader after a one-way partition"
+    system: jgroups-raft, three members
+    release: 1.1.4
+    sources:
+      - https://github.com/jgroups-extras/jgroups-raft/issues/306
+    told: |
+      A leader that receives no messages steps down. The followers still hear it, so they keep their view and consider it the
+      leader. When the views merge, a follower can become coordinator. It sees no relevant change and starts no election
+      (`ELECTION.java:66`), so no member can write. This also happens on an ordinary JVM over loopback. The source describes a
+      different cause of this symptom, fixed in 1.1.0.
+    scenario: jgroups-raft/after-merge.yaml
+    verdict: "printed {line: committed} by raft1 between 49.000s and 57.000s"
+    seed: 1
+    faults: |
+      - during: 25ms..24985ms
+        network-split: { groups: [[raft1], [raft3]], oneWay: true }
+    explained: |
+      2.025s  fault 0 begins: network-split
+      └─ 57.000s  printed {line: committed} by raft1 between 49.000s and 57.000s
+    rare: The members' random addresses decide who coordinates the merged view.
+    helped: No release has a fix. As a control, a member without a leader starts an election after a timeout.
+    settings: { electionTimeout: "true" }
+  jgroups-raft-higher-term:
+    title: "jgroups-raft 1.1.4: a member with a higher term never accepts the leader"
+    system: jgroups-raft, three members
+    release: 1.1.4
+    date: December 2016, for an earlier election algorithm
+    sources:
+      - https://github.com/jgroups-extras/jgroups-raft/issues/48
+    told: |
+      A coordinator raises its term with each unanswered voting round, and is then killed. The others elect a leader in a lower
+      term. After restarting, the member ignores that leader's announcement (`BaseElection.java:201`) and drops its entries
+      without replying (`RAFT.java:802`). Nothing starts an election, so the member can neither write nor replicate. This also
+      happens on ordinary JVMs over loopback, with `kill -9`.
+    scenario: jgroups-raft/higher-term.yaml
+    verdict: "printed {line: committed} by raft3 between 49.000s and 57.000s"
+    seed: 1
+    faults: |
+      - { during: 2s..12s, kill: { nodes: [raft1] } }
+      - { during: 4s..14s, kill: { nodes: [raft2] } }
+      - { during: 10s..20s, kill: { nodes: [raft3] } }
+    explained: |
+      4.000s  fault 0 begins: kill of raft1
+      6.000s  fault 1 begins: kill of raft2
+      12.000s  fault 2 begins: kill of raft3
+      └─ 57.000s  printed {line: committed} by raft3 between 49.000s and 57.000s  (also requires fault 0 and fault 1)
+    rare: A second member must fail just before the election. The scenario therefore schedules its three kills.
+    helped: No release has a fix. As a control, a member without a leader starts an election after a timeout.
+    settings: { electionTimeout: "true" }
+  jgroups-raft-first-vote:
+    title: "jgroups-raft 1.1.4: a member cannot restart after an early power failure"
+    system: jgroups-raft, three members
+    release: 1.1.4
+    sources:
+      - https://github.com/jgroups-extras/jgroups-raft/commit/a9790625c8624755e9961e55d4fdb24f091f88f2
+    told: |
+      A member appends its vote to a file without fsync (`MetadataStorage.java:155`), even with `log_use_fsync`. A power
+      failure can leave the file's new length, but zeros for the vote. Every start then fails with an `EOFException`. An
+      image of a real ext4 file system, copied seconds after the vote, gives the same bytes and exception.
+    scenario: jgroups-raft/first-vote.yaml
+    verdict: "printed {line: committed} by raft1 between 49.000s and 57.000s"
+    seed: 1
+    faults: |
+      - during: 10412ms..10761ms
+        crash: { nodes: [raft1] }
+    explained: |
+      12.412s  fault 0 begins: crash of raft1
+      └─ 57.000s  printed {line: committed} by raft1 between 49.000s and 57.000s
+    rare: A member must lose power within half a minute of its first vote.
+    helped: |
+      Version 2.0.0.Beta1, which was not tested, adds the fsync. As a control, the members are killed without losing power.
+    settings: { swarm.kinds: "[kill]" }

@@ -38,10 +38,12 @@ class KnownDefectsTest {
         "0, artemis/artemis.yaml",
         "0, flink/flink.yaml",
         "0, hazelcast/hazelcast.yaml",
+        "0, jgroups-raft/no-leader.yaml --seed 3 --set release=1.1.4.Final",
         "0, kafka/kafka.yaml",
         "0, libraries/libraries.yaml",
         "0, pekko/pekko.yaml --set alone=2m",
         "0, ratis/ratis.yaml",
+        "1, jgroups-raft/no-leader.yaml --seed 3",
         "1, my-service/my-service.yaml",
         "1, pekko/pekko.yaml",
         "1, spring-boot/spring-boot.yaml"
