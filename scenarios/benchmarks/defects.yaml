@@ -63,15 +63,15 @@ defects:
     report: https://github.com/quartz-scheduler/quartz/issues/145
   - name: kafka-17754
     scenario: ../../docs/examples/applications/kafka-transactions/kafka-transactions.yaml
-    control: { transactionVersion: 2 }
+    control: { transactionVersion: "2" }
     check: exactly-once
     report: https://issues.apache.org/jira/browse/KAFKA-17754
   - name: tape-67
     scenario: ../../docs/examples/applications/tape/tape.yaml
-    control: { major: 2 }
+    control: { major: "2" }
     report: https://github.com/square/tape/pull/67
   # The same symptom has a second cause, which only the example's election timeout avoids.
   - name: jgroups-raft-306
     scenario: ../../docs/examples/applications/jgroups-raft/no-leader.yaml
-    control: { release: 1.1.4.Final, electionTimeout: true }
+    control: { release: 1.1.4.Final, electionTimeout: "true" }
     report: https://github.com/jgroups-extras/jgroups-raft/issues/306
