@@ -127,7 +127,11 @@ class Compile {
                         case "java/lang/Class" -> {
                             to.withField("faultlineCode", ConstantDescs.CD_int, 0);
                             to.withField("faultlineHashCode", ConstantDescs.CD_int, 0);
+                            to.withField("faultlineState", ConstantDescs.CD_int, 0);
+                            to.withField("faultlineGuarded", ConstantDescs.CD_Object, 0);
                         }
+                        case "java/lang/ClassLoader" ->
+                                to.withField("faultlineReuse", ConstantDescs.CD_Object, 0);
                         case "java/lang/VirtualThread" -> {
                             to.withField("faultlinePauses", ConstantDescs.CD_int, 0);
                             to.withField("faultlineName", ConstantDescs.CD_String, 0);

@@ -66,7 +66,7 @@ public final class ProgramAgents implements Agents.Internals {
             Object data) {
         var agents = (flags & HIDDEN_CLASS) != 0 || isOfJvm(loader) ? null : here();
         if (agents == null) {
-            return ClassLoader.defineClass0(
+            return GuardedDefinitions.define(
                     loader, lookup, name, bytes, from, length, domain, initialize, flags, data);
         }
         var code =

@@ -80,10 +80,10 @@ public final class ProgramClasses {
                 || loader instanceof BuiltinClassLoader
                 || PROXY.equals(source)
                 || !(jvm.loader() instanceof ClassChanges changes)) {
-            return ClassLoader.defineClass1(loader, name, bytes, from, length, domain, source);
+            return GuardedDefinitions.define(loader, name, bytes, from, length, domain, source);
         }
         var changed = changes.apply(Arrays.copyOfRange(bytes, from, from + length));
-        return ClassLoader.defineClass1(loader, name, changed, 0, changed.length, domain, source);
+        return GuardedDefinitions.define(loader, name, changed, 0, changed.length, domain, source);
     }
 
     /// The JDK keeps handles of methods until the JVM ends if their class is of this loader, or of

@@ -12,4 +12,11 @@ public final class ClassPaths {
             own.ucp.closeLoaders();
         }
     }
+
+    /// Forgets the jars from which a process has read resources, before its loader is reused.
+    public static void forgetResources(ClassLoader loader) {
+        if (loader instanceof URLClassLoader own) {
+            own.closeables.clear();
+        }
+    }
 }

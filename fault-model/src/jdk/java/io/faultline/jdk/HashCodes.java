@@ -53,6 +53,25 @@ public final class HashCodes {
         }
     }
 
+    /// Whether no thread holds or waits for the monitor of an object. It may be false for a while
+    /// after the last one has left.
+    public static boolean isUnlocked(Object object) {
+        return (Unsafe.getUnsafe().getLong(object, 0L) & TAG) == UNLOCKED;
+    }
+
+    /// Removes the hash code from an object that another process will use.
+    ///
+    /// @return false if that is impossible, because its monitor is in use
+    public static boolean remove(Object object) {
+        if (object == null) {
+            return true;
+        }
+        var unsafe = Unsafe.getUnsafe();
+        long header = unsafe.getLong(object, 0L);
+        return (header & TAG) == UNLOCKED
+                && unsafe.compareAndSetLong(object, 0L, header, header & ~((long) MASK << SHIFT));
+    }
+
     private static boolean isOfJdk(Class<?> type) {
         var loader = type.getClassLoader();
         return loader == null || loader == ClassLoaders.platformClassLoader();

@@ -480,7 +480,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
         @Override
         public void run() {
-            if (!isOver) {
+            if (!isOver && !Current.isFrozen) {
                 lastRun = host;
                 TimeSlice.begin(since);
                 PreemptionPoints.reset();
@@ -640,6 +640,13 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         descriptors.closeAll();
         ClassPaths.close(loader);
         waitGraph.threads().forEach(ProgramThreadNames::label);
+    }
+
+    @Override
+    public boolean resetLoader() {
+        isOver = true;
+        letsGo();
+        return ReusedLoader.reset(loader, waitGraph.threads());
     }
 
     @Override

@@ -26,6 +26,11 @@ public final class Opened {
         return call(on, on.getClass(), method);
     }
 
+    /// Calls a method without parameters that a superclass of the object declares.
+    public static Object callOn(Object on, Class<?> declarer, String method) {
+        return call(on, declarer, method);
+    }
+
     private static Object call(Object on, Class<?> type, String method, Object... arguments) {
         var types = new Class<?>[arguments.length];
         for (int i = 0; i < types.length; i++) {

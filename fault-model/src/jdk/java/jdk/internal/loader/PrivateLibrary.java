@@ -1,5 +1,7 @@
 package jdk.internal.loader;
 
+import io.faultline.jdk.ClassChanges;
+
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.ref.CleanerFactory;
 
@@ -32,6 +34,9 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
     /// @param replacements gives the address to use instead of a JNI function, or 0
     public static void load(
             Class<?> caller, String file, String copy, ToLongFunction<String> replacements) {
+        if (ProgramThreads.jvm().loader() instanceof ClassChanges own && own.reuse() != null) {
+            own.reuse().loadsNativeCode();
+        }
         NativeLibraries.NativeLibraryImpl library = new PrivateLibrary(caller, copy, replacements);
         NativeLibraries.NativeLibraryContext.push(library);
         try {

@@ -10,4 +10,12 @@ public interface ClassChanges {
 
     /// How the process was launched; null for an adapter, which has no command line.
     Launch launch();
+
+    /// Null if no other process will use this loader.
+    ClassReuse reuse();
+
+    /// Whether the classes of the process have [guards][ClassReuse].
+    default boolean isGuarded() {
+        return reuse() != null && reuse().isGuarded();
+    }
 }

@@ -19,5 +19,8 @@ final class Current {
     /// Takes a thread dump of them all.
     static Supplier<List<GuestJvm.ThreadStack>> stacks = List::of;
 
+    /// Whether none of them may run before they are ended.
+    static boolean isFrozen;
+
     private Current() {}
 }

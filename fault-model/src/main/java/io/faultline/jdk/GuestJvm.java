@@ -14,7 +14,7 @@ public interface GuestJvm {
 
     /// Starts a program; to be called in an event of a run.
     ///
-    /// @param loader of the classes of the program, which no other program has: so its static
+    /// @param loader of the classes of the program, which no other live process has: so its static
     ///   fields are its own
     /// @param main what its first thread does
     /// @throws IllegalStateException if this JVM was not started for that
@@ -41,6 +41,12 @@ public interface GuestJvm {
     /// Ends all that there are, and frees their memory. To be called when their run is over.
     static void endAll() {
         Current.end.run();
+        Current.isFrozen = false;
+    }
+
+    /// Lets no thread of any program resume until [#endAll], because the run will be discarded.
+    static void freezeAll() {
+        Current.isFrozen = true;
     }
 
     /// One thread in a thread dump.
@@ -85,6 +91,11 @@ public interface GuestJvm {
 
     /// Ends it at once: none of its threads ever runs again.
     void kill();
+
+    /// Ends it, and returns its [guarded classes][ClassReuse] to their uninitialised state.
+    ///
+    /// @return whether another process can use its loader
+    boolean resetLoader();
 
     /// Its threads that have not got on since this was last asked, by name, with what they wait for
     /// or do, for people. To be called in an event of the run.

@@ -1,20 +1,17 @@
 package io.faultline.model.runtime;
 
+import io.faultline.jdk.ClassReuse.GuardedFile;
 import io.faultline.jdk.GuestJvm;
 import io.faultline.model.runtime.launch.AssertionRules;
 import io.faultline.model.runtime.patch.CallRedirector;
+import io.faultline.model.runtime.patch.InitialisationGuards;
+import io.faultline.model.runtime.patch.JumpTargets;
 import io.faultline.model.runtime.patch.Replacements;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.instruction.BranchInstruction;
-import java.lang.classfile.instruction.LookupSwitchInstruction;
-import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
@@ -60,6 +57,14 @@ final class ClassCache {
     /// Created for the first class that is not [#stored].
     private CallRedirector redirect;
 
+    /// Classes for reused loaders, by their bytes without guards.
+    private final Map<ByteBuffer, Optional<GuardedFile>> guarded = new ConcurrentHashMap<>();
+
+    private final String key;
+
+    /// Opened for the first guarded class, which a single run never needs.
+    private TransformedClasses storedGuards;
+
     /// A class that can run in virtual time.
     ///
     /// @param source where it is, as the program sees it
@@ -82,6 +87,7 @@ final class ClassCache {
         this.keepsOriginals = keepsOriginals;
         this.files = new URLClassLoader(places, null);
         this.redirector = redirector;
+        this.key = key;
         this.stored = outside(() -> TransformedClasses.of(key));
         this.seen = seen;
         Stream.of(places).forEach(this::use);
@@ -197,39 +203,26 @@ final class ClassCache {
         }
         var bound = RocksDbNatives.replacedIn(original);
         var type = assertions.enablesAny() ? AssertStatements.enabledIn(bound, assertions) : bound;
-        return redirect.apply(withJumpTargets(ClassFile.of().parse(type)), Replacements.PROGRAMS)
+        return redirect.apply(
+                        JumpTargets.foundIn(ClassFile.of().parse(type)), Replacements.PROGRAMS)
                 .orElse(type);
-    }
-
-    /// The Class-File API takes the targets of jumps from a method's stack map, which an earlier
-    /// change may have dropped. Asking each jump for its target makes up for that.
-    private static ClassModel withJumpTargets(ClassModel type) {
-        for (var method : type.methods()) {
-            method.code()
-                    .filter(code -> code.findAttribute(Attributes.stackMapTable()).isEmpty())
-                    .ifPresent(code -> code.forEach(ClassCache::findTargets));
-        }
-        return type;
-    }
-
-    private static void findTargets(CodeElement element) {
-        switch (element) {
-            case BranchInstruction jump -> jump.target();
-            case LookupSwitchInstruction jump -> {
-                jump.defaultTarget();
-                jump.cases();
-            }
-            case TableSwitchInstruction jump -> {
-                jump.defaultTarget();
-                jump.cases();
-            }
-            default -> {}
-        }
     }
 
     /// Changes a class that the program has got elsewhere.
     byte[] changed(byte[] type) {
         return outside(() -> others.computeIfAbsent(ByteBuffer.wrap(type), _ -> change(type)));
+    }
+
+    /// Adds [InitialisationGuards] to a class that is ready to be defined.
+    Optional<GuardedFile> guarded(byte[] type) {
+        return outside(() -> guarded.computeIfAbsent(ByteBuffer.wrap(type), _ -> guard(type)));
+    }
+
+    private Optional<GuardedFile> guard(byte[] type) {
+        if (storedGuards == null) {
+            storedGuards = TransformedClasses.of(key + " guarded");
+        }
+        return InitialisationGuards.addTo(type, storedGuards::get);
     }
 
     /// @return null if there is none

@@ -102,9 +102,9 @@ class JavaProcess extends Guest implements Upgradable {
             disk.showApplication(command.launch().directories());
         }
         var launch = new ProcessLaunch(command.launch(), command.node().name(), startDate);
-        var loader = new ProgramLoader(command, launch);
+        var loader = LoaderPool.loader(command, launch);
         jvm =
-                GuestJvm.start(
+                LoaderPool.start(
                         new NodePlatform(this, command, network, disk, printed::add, this::ended),
                         loader,
                         () -> main(loader, launch));

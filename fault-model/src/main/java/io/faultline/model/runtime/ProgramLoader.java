@@ -27,14 +27,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Loads the classes of one start of a program, so that its static fields are its own, and has them
-/// call what is [in the place][Replacements] of the JDK's.
+/// Loads the classes of one process at a time (see [LoaderPool]), so that its static fields are its
+/// own, and has them call what is [in the place][Replacements] of the JDK's.
 public final class ProgramLoader extends URLClassLoader implements ClassChanges {
 
-    private static final Replacements REPLACEMENTS = new Replacements(AddedClasses.classes());
-
     private final ClassCache known;
-    private final Launch launch;
+    private Launch launch;
+
+    private LoaderUse use; // null outside the pool
 
     /// Whether an agent has added a jar, which only the process itself can read.
     private boolean isExtended;
@@ -53,7 +53,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                         (isInterruptible ? " interruptible" : "") + (hasFolder ? " renamed" : ""),
                         () ->
                                 new CallRedirector(
-                                        REPLACEMENTS,
+                                        Lazy.REPLACEMENTS,
                                         new NativeMethods(),
                                         isInterruptible,
                                         (_, _) -> false),
@@ -74,7 +74,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                 ClassCache.of(
                         getURLs(),
                         " of an actor",
-                        () -> new CallRedirector(REPLACEMENTS, new NativeMethods(), false, more),
+                        () -> Lazy.forActors(more),
                         AssertionRules.DISABLED,
                         false,
                         UnaryOperator.identity());
@@ -154,7 +154,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        var type = known.find(name);
+        var type = find(name);
         if (type == null && isExtended) {
             return super.findClass(name);
         }
@@ -166,6 +166,14 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
             define(name.substring(0, end), type);
         }
         return defineClass(name, type.bytes(), 0, type.bytes().length, type.source());
+    }
+
+    private ClassCache.Changed find(String name) {
+        var type = known.find(name);
+        if (type != null && use != null) {
+            use.loads(type);
+        }
+        return type;
     }
 
     /// Defines a package, which may know its version from the jar.
@@ -192,11 +200,48 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
 
     @Override
     public byte[] apply(byte[] type) {
+        if (use != null) {
+            use.loadsElsewhere();
+        }
         return known.changed(type);
     }
 
     @Override
     public Launch launch() {
         return launch;
+    }
+
+    @Override
+    public LoaderUse reuse() {
+        return use;
+    }
+
+    ClassCache classes() {
+        return known;
+    }
+
+    /// Reports to the pool from now on. No class may have been loaded yet.
+    void track(LoaderUse tracked) {
+        use = tracked;
+    }
+
+    /// Whether this loader still finds the same classes as a new one.
+    boolean isEquivalentTo(ProgramLoader fresh) {
+        return Arrays.toString(getURLs()).equals(Arrays.toString(fresh.getURLs()))
+                && use.isCurrent();
+    }
+
+    /// Passes the loader to another process.
+    void relaunch(Launch next) {
+        launch = next;
+    }
+
+    /// Not needed when all classes come from the disk cache.
+    private static final class Lazy {
+        static final Replacements REPLACEMENTS = new Replacements(AddedClasses.classes());
+
+        static CallRedirector forActors(BiPredicate<CodeBuilder, InvokeInstruction> more) {
+            return new CallRedirector(REPLACEMENTS, new NativeMethods(), false, more);
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.faultline.scenario.execution;
 
-import io.faultline.jdk.GuestJvm;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Changed;
+import io.faultline.model.runtime.LoaderPool;
 import io.faultline.model.runtime.NativeCodeObserver;
 import io.faultline.model.runtime.TransformedClasses;
 import io.faultline.scenario.Alteration;
@@ -69,13 +69,16 @@ record RunJob(
     }
 
     private SimulationOutput run(Consumer<Running> watcher, Stops stops) {
-        var remains = simulate(watcher, stops);
-        // Or else a program may still be at work, and this JVM is given up.
-        if (remains.failure().isEmpty() && remains.memory().isEmpty()) {
-            GuestJvm.endAll();
+        var remains = LoaderPool.run(() -> simulate(watcher, stops), RunJob::hasStopped);
+        if (hasStopped(remains)) {
             TransformedClasses.saveAll();
         }
         return remains;
+    }
+
+    /// Or else a program may still be at work, and this JVM is given up.
+    private static boolean hasStopped(SimulationOutput remains) {
+        return remains.failure().isEmpty() && remains.memory().isEmpty();
     }
 
     /// Runs the simulation, and leaves its programs in memory.

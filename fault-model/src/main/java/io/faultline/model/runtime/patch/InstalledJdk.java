@@ -42,6 +42,7 @@ final class InstalledJdk {
                     "jdk.naming.rmi",
                     "jdk.security.auth",
                     "jdk.security.jgss",
+                    "jdk.unsupported",
                     "jdk.zipfs");
 
     private final Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");

@@ -1,0 +1,163 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Hidden;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+
+/// Initialises a [GuardedClass] wherever the JVM would initialise an ordinary class: at the guards
+/// in a program's code, and in the JDK's native methods.
+///
+/// The JDK calls this class while it boots, so it must not have a static initialiser.
+public final class ClassGuards {
+
+    /// Bits of `Class.faultlineState`, which is 0 for an ordinary class. The first says that the
+    /// running process has not finished initialising the class.
+    static final int PENDING = 1;
+
+    /// An initialiser of a supertype may be pending, so an inherited member must be resolved.
+    static final int INHERITS = 2;
+
+    /// The process has not yet created a lambda of this class.
+    static final int UNLINKED = 4;
+
+    /// Whether this JVM has ever defined a guarded class.
+    static boolean areInUse;
+
+    private ClassGuards() {}
+
+    /// Precedes `new`, and an access to a static member of the calling class.
+    @Hidden
+    @ForceInline
+    public static void use(Class<?> type) {
+        if ((type.faultlineState & PENDING) != 0) {
+            GuardedClass.initialise(type);
+        }
+    }
+
+    /// Precedes an access to a static member, which the named class may have inherited.
+    ///
+    /// @param member its name and descriptor
+    @Hidden
+    @ForceInline
+    public static void use(Class<?> type, String member) {
+        if ((type.faultlineState & (PENDING | INHERITS)) != 0) {
+            GuardedClass.initialiseDeclarer(type, member);
+        }
+    }
+
+    /// Follows the creation of a lambda that captures values.
+    @Hidden
+    @ForceInline
+    public static void lambda(Object lambda) {
+        if ((lambda.getClass().faultlineState & UNLINKED) != 0) {
+            GuardedClass.link(lambda.getClass(), null);
+        }
+    }
+
+    /// Follows a call site that always returns the same lambda.
+    @Hidden
+    @ForceInline
+    public static void constantLambda(Object lambda) {
+        if ((lambda.getClass().faultlineState & UNLINKED) != 0) {
+            GuardedClass.link(lambda.getClass(), lambda);
+        }
+    }
+
+    /// Begins each static initialiser, which returns at once unless this is true.
+    @Hidden
+    public static boolean isInitialiserDue(Class<?> type) {
+        return GuardedClass.of(type).isInitialiserDue();
+    }
+
+    /// Precedes an instruction whose result the JVM would keep for later processes.
+    public static void retire() {
+        var loader = ReusedLoader.here();
+        if (loader != null) {
+            loader.reuse.retire();
+        }
+    }
+
+    /// Whether a class is guarded, and the process has not finished initialising it.
+    public static boolean isPending(Class<?> type) {
+        return type != null && (type.faultlineState & PENDING) != 0;
+    }
+
+    /// Whether a static field is final in the original class file, but not in the guarded one.
+    public static boolean wasFinal(Class<?> type, String field) {
+        return type.faultlineGuarded instanceof GuardedClass it && it.wasFinal(field);
+    }
+
+    /// Below `Unsafe.ensureClassInitialized`, which reflection and method handles use.
+    @Hidden
+    public static void ensureInitialised(Class<?> type) {
+        NativeFrames.ensureClassInitialized0(type);
+    }
+
+    /// The JVM is about to call a member of a class natively, where no guard runs.
+    public static void expectInitialised(Class<?> type) {
+        if (isPending(type)) {
+            GuardedClass.of(type).loader.reuse.invalidateRun();
+        }
+    }
+
+    @Hidden
+    @ForceInline
+    @InPlaceOf(Unsafe.class)
+    public static Object allocateInstance(Unsafe unsafe, Class<?> type)
+            throws InstantiationException {
+        if (isPending(type)) {
+            initialiseToAllocate(type);
+        }
+        return unsafe.allocateInstance(type);
+    }
+
+    @Hidden
+    private static void initialiseToAllocate(Class<?> type) {
+        if ((type.faultlineState & UNLINKED) != 0) {
+            NativeFrames.unknown(type);
+        } else if (!Modifier.isAbstract(type.getModifiers())) {
+            NativeFrames.allocateInstance(type);
+        }
+    }
+
+    @Hidden
+    @InPlaceOf(Class.class)
+    public static Class<?> forName0(
+            String name, boolean initialise, ClassLoader loader, Class<?> caller)
+            throws ClassNotFoundException {
+        if (ProgramAgents.isOfJvm(loader) || !areInUse && ReusedLoader.of(loader) == null) {
+            return Class.forName0(name, initialise, loader, caller);
+        }
+        var type = Class.forName0(name, false, loader, caller);
+        var element = type;
+        while (element.isArray()) {
+            element = element.getComponentType();
+        }
+        if (GuardedClass.isDormant(element)) {
+            NativeFrames.forName0(loader, element.getName());
+        }
+        if (initialise && type.faultlineGuarded == null) {
+            return Class.forName0(name, true, loader, caller);
+        }
+        if (initialise && isPending(type)) {
+            NativeFrames.forName0(type);
+        }
+        return type;
+    }
+
+    /// Reflection shows the original modifiers, and refuses to write a final field.
+    @Hidden
+    @InPlaceOf(Class.class)
+    public static Field[] getDeclaredFields0(Class<?> type, boolean publicOnly) {
+        var fields = type.getDeclaredFields0(publicOnly);
+        if (type.faultlineGuarded != null) {
+            GuardedClass.of(type).restoreModifiers(fields);
+        }
+        return fields;
+    }
+}

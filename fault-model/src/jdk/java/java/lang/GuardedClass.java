@@ -1,0 +1,318 @@
+package java.lang;
+
+import static java.lang.ClassGuards.INHERITS;
+import static java.lang.ClassGuards.PENDING;
+import static java.lang.ClassGuards.UNLINKED;
+
+import io.faultline.jdk.ClassReuse.GuardedFile;
+import io.faultline.jdk.HashCodes;
+
+import jdk.internal.misc.GuardedUnsafe;
+import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.Continuation;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.Hidden;
+
+import java.lang.invoke.GuardedMembers;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A class that Faultline initialises instead of the JVM, by the procedure of JVMS 5.5, and that it
+/// can return to the uninitialised state.
+///
+/// Where the JVM would block a thread or report an earlier failure, the run is invalidated instead,
+/// and repeated with ordinary classes.
+final class GuardedClass {
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long MODIFIERS = UNSAFE.objectFieldOffset(Field.class, "modifiers");
+    private static final long TRUSTED = UNSAFE.objectFieldOffset(Field.class, "trustedFinal");
+    private static final StackWalker WALKER =
+            StackWalker.getInstance(
+                    Set.of(
+                            StackWalker.Option.SHOW_HIDDEN_FRAMES,
+                            StackWalker.Option.RETAIN_CLASS_REFERENCE));
+
+    /// The class that the JVM is initialising at the request of [#prepare], or null.
+    private static GuardedClass preparing;
+
+    final Class<?> type;
+    final GuardedFile file;
+
+    /// The loader of the process, which may be the parent of this class's loader.
+    final ReusedLoader loader;
+
+    /// Whether the program has defined the class itself, so that the next process must not find it
+    /// before it does the same.
+    final boolean isGenerated;
+
+    /// Whether it is generated, but not yet by the running process.
+    boolean isDormant;
+
+    /// The only instance of a lambda that captures nothing.
+    Object constant;
+
+    private final StaticValues statics;
+
+    /// The superclass and the interfaces with default methods, in order of initialisation.
+    private final List<GuardedClass> prerequisites = new ArrayList<>();
+
+    /// All supertypes that have an initialiser.
+    private final List<GuardedClass> ancestors = new ArrayList<>();
+
+    private final Map<String, Class<?>> declarers = new HashMap<>();
+    private Object initialiser;
+    private boolean isPrepared;
+    private boolean isDue;
+    private boolean hasFailed;
+    private Thread initialising;
+
+    /// Takes charge of a class that the JVM has just defined.
+    GuardedClass(Class<?> type, GuardedFile file, ReusedLoader loader, boolean isGenerated) {
+        this.type = type;
+        this.file = file;
+        this.loader = loader;
+        this.isGenerated = isGenerated;
+        this.statics = new StaticValues(type, file.fields());
+        var parent = of(type.getSuperclass());
+        if (parent != null) {
+            prerequisites.add(parent);
+            addAncestor(parent);
+        }
+        addInterfaces(type);
+        type.faultlineGuarded = this;
+        type.faultlineState = initialState();
+    }
+
+    private void addInterfaces(Class<?> subtype) {
+        for (var implemented : subtype.getInterfaces0()) {
+            var guarded = of(implemented);
+            if (guarded != null) {
+                addInterfaces(implemented);
+                addAncestor(guarded);
+                if (guarded.file.hasDefaultMethods()
+                        && !type.isInterface()
+                        && !prerequisites.contains(guarded)) {
+                    prerequisites.add(guarded);
+                }
+            }
+        }
+    }
+
+    private void addAncestor(GuardedClass supertype) {
+        for (var ancestor : supertype.ancestors) {
+            if (!ancestors.contains(ancestor)) {
+                ancestors.add(ancestor);
+            }
+        }
+        if (supertype.file.hasInitialiser() && !ancestors.contains(supertype)) {
+            ancestors.add(supertype);
+        }
+    }
+
+    private int initialState() {
+        return PENDING | INHERITS | (type.isHidden() ? UNLINKED : 0);
+    }
+
+    /// Returns null for an ordinary class, and for null.
+    static GuardedClass of(Class<?> type) {
+        return type == null ? null : (GuardedClass) type.faultlineGuarded;
+    }
+
+    static boolean isDormant(Class<?> type) {
+        return type != null && type.faultlineGuarded instanceof GuardedClass it && it.isDormant;
+    }
+
+    /// Initialises the class that declares a static member.
+    @Hidden
+    @DontInline
+    static void initialiseDeclarer(Class<?> type, String member) {
+        var named = of(type);
+        var declarer = named.file.members().contains(member) ? type : named.inherited(member);
+        if (ClassGuards.isPending(declarer)) {
+            initialise(declarer);
+        }
+        for (int i = 0; i < named.ancestors.size(); i++) {
+            if (ClassGuards.isPending(named.ancestors.get(i).type)) {
+                return;
+            }
+        }
+        type.faultlineState &= ~INHERITS;
+    }
+
+    private Class<?> inherited(String member) {
+        var declarer = declarers.get(member);
+        if (declarer == null) {
+            declarer = resolve(type, member, member.indexOf('(') < 0);
+            declarers.put(member, declarer);
+        }
+        return declarer;
+    }
+
+    /// JVMS 5.4.3.2 and 5.4.3.3; null if no guarded class declares the member.
+    private static Class<?> resolve(Class<?> type, String member, boolean isField) {
+        var guarded = of(type);
+        if (guarded == null) {
+            return null;
+        }
+        if (guarded.file.members().contains(member)) {
+            return type;
+        }
+        if (isField) {
+            for (var implemented : type.getInterfaces0()) {
+                var declarer = resolve(implemented, member, true);
+                if (declarer != null) {
+                    return declarer;
+                }
+            }
+        }
+        return resolve(type.getSuperclass(), member, isField);
+    }
+
+    /// Repeats the visible effects of linking a lambda: its interfaces are initialised, and its
+    /// class gets the next number.
+    @Hidden
+    @DontInline
+    @SuppressWarnings("PMD.UnusedReturnValue") // Asking for the name assigns the number.
+    static void link(Class<?> type, Object constant) {
+        NativeFrames.unknown(type);
+        type.getName();
+        of(type).constant = constant;
+        type.faultlineState &= ~UNLINKED;
+    }
+
+    @Hidden
+    @DontInline
+    static void initialise(Class<?> type) {
+        var guarded = of(type);
+        if (ClassGuards.isPending(type)
+                && guarded.initialising != Thread.currentThread()
+                && guarded != preparing) {
+            guarded.initialise();
+        }
+    }
+
+    @Hidden
+    private void initialise() {
+        if (initialising != null || hasFailed || isDormant) {
+            throw loader.diverged(type.getName());
+        }
+        if (preparing != null) {
+            loader.reuse.retire(); // Flight Recorder needs it to register an event, but only once.
+        }
+        prepare();
+        initialising = Thread.currentThread();
+        hasFailed = true;
+        Continuation.pin(); // As the JVM's own frames would.
+        try {
+            for (int i = 0; i < prerequisites.size(); i++) {
+                initialise(prerequisites.get(i).type);
+            }
+            if (file.hasInitialiser()) {
+                runInitialiser();
+            }
+            hasFailed = false;
+            type.faultlineState &= ~PENDING;
+        } finally {
+            Continuation.unpin();
+            initialising = null;
+        }
+    }
+
+    @Hidden
+    @SuppressWarnings("PMD.AvoidCatchingThrowable") // JVMS 5.5, step 11.
+    private void runInitialiser() {
+        isDue = true;
+        try {
+            GuardedMembers.call(initialiser);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    /// Lets the JVM initialise the class, which skips the program's initialiser.
+    @Hidden
+    @SuppressWarnings("PMD.UnusedAssignment") // The JVM calls `isInitialiserDue` in between.
+    private void prepare() {
+        if (!isPrepared) {
+            for (int i = 0; i < prerequisites.size(); i++) {
+                prerequisites.get(i).prepare();
+            }
+            var outer = preparing;
+            preparing = this;
+            try {
+                GuardedUnsafe.initialiseInJvm(type);
+            } finally {
+                preparing = outer;
+            }
+            isPrepared = true;
+        }
+    }
+
+    /// Whether [#runInitialiser] is the caller. Otherwise the JVM is, and its frame is the only way
+    /// to get hold of a static initialiser.
+    boolean isInitialiserDue() {
+        if (isDue) {
+            isDue = false;
+            return true;
+        }
+        initialiser = GuardedMembers.staticMethod(type, WALKER.walk(this::ownMethod));
+        if (preparing != this) {
+            loader.reuse.invalidateRun(); // The JVM needs the class where there is no guard.
+        }
+        return false;
+    }
+
+    private Object ownMethod(Stream<StackWalker.StackFrame> frames) {
+        var own = frames.filter(frame -> frame.getDeclaringClass() == type).findFirst();
+        return ((ClassFrameInfo) own.orElseThrow()).classOrMemberName;
+    }
+
+    boolean wasFinal(String name) {
+        for (var field : file.fields()) {
+            if (field.wasFinal() && field.name().equals(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void restoreModifiers(Field... fields) {
+        for (var field : fields) {
+            if (Modifier.isStatic(field.getModifiers()) && wasFinal(field.getName())) {
+                UNSAFE.putInt(field, MODIFIERS, field.getModifiers() | Modifier.FINAL);
+                UNSAFE.putBoolean(field, TRUSTED, true);
+            }
+        }
+    }
+
+    /// Returns the class, and what the JDK caches in it, to the state after its definition.
+    ///
+    /// @return false if an identity hash code could not be removed
+    boolean reset() {
+        statics.restore();
+        hasFailed = false;
+        isDormant = isGenerated;
+        type.faultlineState = initialState();
+        type.cachedConstructor = null;
+        type.reflectionData = null;
+        type.genericInfo = null;
+        type.enumConstants = null;
+        type.enumConstantDirectory = null;
+        type.annotationData = null;
+        type.annotationType = null;
+        type.classValueMap = null;
+        if (type.isHidden()) {
+            type.name = null;
+        }
+        return HashCodes.remove(constant) && HashCodes.remove(type.protectionDomain);
+    }
+}

@@ -1,0 +1,162 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.module.Modules;
+import jdk.internal.vm.annotation.Hidden;
+
+import java.lang.module.ModuleDescriptor;
+import java.net.URI;
+import java.security.ProtectionDomain;
+import java.util.stream.Stream;
+
+/// Defines the classes of a process with a [ReusedLoader], and hides what earlier processes have
+/// defined there. For other processes, each method does what the JDK does.
+public final class GuardedDefinitions {
+
+    /// `MethodHandleNatives.Constants.HIDDEN_CLASS` and `STRONG_LOADER_LINK`.
+    private static final int HIDDEN = 2;
+
+    private static final int STRONG = 4;
+
+    private GuardedDefinitions() {}
+
+    /// Below `ClassLoader.defineClass`.
+    @Hidden
+    static Class<?> define(
+            ClassLoader loader,
+            String name,
+            byte[] bytes,
+            int from,
+            int length,
+            ProtectionDomain domain,
+            String source) {
+        var reused = ReusedLoader.responsibleFor(loader);
+        var file = reused == null ? null : reused.guard(bytes, from, length);
+        if (file == null) {
+            return ClassLoader.defineClass1(loader, name, bytes, from, length, domain, source);
+        }
+        var type = reused.redefined(loader, file);
+        if (type == null) {
+            var code = file.bytes();
+            type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
+            reused.addNamed(type, file, bytes);
+        }
+        return type;
+    }
+
+    /// Below `Lookup.defineClass` and `Lookup.defineHiddenClass`.
+    @Hidden
+    static Class<?> define(
+            ClassLoader loader,
+            Class<?> lookup,
+            String name,
+            byte[] bytes,
+            int from,
+            int length,
+            ProtectionDomain domain,
+            boolean initialise,
+            int flags,
+            Object data) {
+        var reused = ReusedLoader.responsibleFor(loader);
+        var file = reused == null ? null : reused.guard(bytes, from, length);
+        if (file == null) {
+            return ClassLoader.defineClass0(
+                    loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
+        }
+        var type = (flags & HIDDEN) == 0 ? reused.redefined(loader, file) : null;
+        if (type == null) {
+            var code = file.bytes();
+            type =
+                    ClassLoader.defineClass0(
+                            loader, lookup, name, code, 0, code.length, domain, false, flags, data);
+            if ((flags & HIDDEN) == 0) {
+                reused.addNamed(type, file, bytes);
+            } else {
+                reused.addHidden(type, file, (flags & STRONG) != 0);
+            }
+        }
+        if (initialise) {
+            NativeFrames.defineClass0(type);
+        }
+        return type;
+    }
+
+    /// A class of the class path may be loaded only because an earlier process needed it. That is
+    /// invisible to the loader's own `loadClass`, which holds its lock, but not to other callers.
+    @Hidden
+    @InPlaceOf(ClassLoader.class)
+    public static Class<?> findLoadedClass0(ClassLoader loader, String name) {
+        var type = loader.findLoadedClass0(name);
+        if (!ClassGuards.isPending(type)) {
+            return type;
+        }
+        if (GuardedClass.isDormant(type)) {
+            return null;
+        }
+        if (!GuardedClass.of(type).isGenerated && !Thread.holdsLock(loader)) {
+            expectFirstUse(loader);
+        }
+        return type;
+    }
+
+    /// The same applies to packages.
+    @Hidden
+    @InPlaceOf(ClassLoader.class)
+    public static Package getDefinedPackage(ClassLoader loader, String name) {
+        var found = loader.getDefinedPackage(name);
+        if (found != null
+                && loader.faultlineReuse instanceof ReusedLoader reused
+                && !reused.hasUsedPackage(name)) {
+            expectFirstUse(loader);
+        }
+        return found;
+    }
+
+    @Hidden
+    @InPlaceOf(ClassLoader.class)
+    public static Stream<Package> packages(ClassLoader loader) {
+        expectFirstUse(loader);
+        return loader.packages();
+    }
+
+    private static void expectFirstUse(ClassLoader loader) {
+        if (loader.faultlineReuse instanceof ReusedLoader reused && !reused.isFirstUse()) {
+            reused.reuse.invalidateRun();
+        }
+    }
+
+    /// A loader can have only one module for the proxies of a given name.
+    @Hidden
+    @InPlaceOf(value = Modules.class, in = "java.lang.reflect.Proxy")
+    public static Module defineModule(ClassLoader loader, ModuleDescriptor descriptor, URI uri) {
+        var reused = ReusedLoader.of(loader);
+        var module = reused == null ? null : reused.proxyModules.get(descriptor.name());
+        if (module == null) {
+            module = Modules.defineModule(loader, descriptor, uri);
+        }
+        if (reused != null) {
+            reused.proxyModules.put(descriptor.name(), module);
+        }
+        return module;
+    }
+
+    /// Access that a program obtains at run time cannot be taken back. The package that Flight
+    /// Recorder exports is used only by the code that the JVM adds to event classes.
+    @Hidden
+    @InPlaceOf(Module.class)
+    public static void implAddExportsOrOpens(
+            Module module, String name, Module to, boolean isOpen, boolean tellsJvm) {
+        if (ClassGuards.areInUse
+                && module.getLayer() != null
+                && to != null
+                && !to.isNamed()
+                && !"jdk.jfr.internal.event".equals(name)) {
+            var reused = ReusedLoader.of(to.getClassLoader());
+            if (reused != null) {
+                reused.reuse.retire();
+            }
+        }
+        module.implAddExportsOrOpens(name, to, isOpen, tellsJvm);
+    }
+}

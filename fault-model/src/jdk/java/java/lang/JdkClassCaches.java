@@ -1,0 +1,106 @@
+package java.lang;
+
+import jdk.internal.misc.Unsafe;
+
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Opened;
+import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/// The caches of the JDK that all processes share and that are keyed by class. Their entries hold
+/// reflective objects, and with them the annotations and enum constants of one process.
+final class JdkClassCaches {
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+
+    /// A class, a static field, and the instance fields that lead to a map.
+    private static final List<String> MAPS =
+            List.of(
+                    "com.sun.beans.TypeResolver CACHE map",
+                    "com.sun.jmx.mbeanserver.DefaultMXBeanMappingFactory mappings",
+                    "com.sun.jmx.mbeanserver.Introspector$SimpleIntrospector cache",
+                    "com.sun.jmx.mbeanserver.MXBeanIntrospector instance perInterfaceMap",
+                    "com.sun.jmx.mbeanserver.MXBeanIntrospector mbeanInfoMap",
+                    "com.sun.jmx.mbeanserver.StandardMBeanIntrospector definitelyImmutable",
+                    "com.sun.jmx.mbeanserver.StandardMBeanIntrospector mbeanInfoMap",
+                    "com.sun.jmx.mbeanserver.StandardMBeanIntrospector perInterfaceMap",
+                    "java.rmi.server.RemoteObjectInvocationHandler methodToHash_Maps internalMap",
+                    "javax.management.MBeanInfo arrayGettersSafeMap",
+                    "javax.management.StandardMBean mbeanInfoSafeMap",
+                    "sun.management.MappedMXBeanType convertedTypes",
+                    "sun.rmi.server.UnicastServerRef hashToMethod_Maps internalMap",
+                    "sun.rmi.server.UnicastServerRef withoutSkeletons",
+                    "sun.rmi.server.Util withoutStubs");
+
+    /// Caches of `java.beans` that can only be cleared as a whole.
+    private static final List<String> FINDERS =
+            List.of(
+                    "com.sun.beans.finder.ConstructorFinder CACHE",
+                    "com.sun.beans.finder.MethodFinder CACHE");
+
+    private JdkClassCaches() {}
+
+    /// Removes the entries for the classes of a loader.
+    static void evict(ClassLoader loader) {
+        for (var path : MAPS) {
+            if (read(path) instanceof Map<?, ?> map) {
+                map.keySet().removeIf(key -> mentions(key, loader));
+            }
+        }
+        for (var path : FINDERS) {
+            var cache = read(path);
+            if (cache != null) {
+                Opened.callOn(cache, cache.getClass().getSuperclass(), "clear");
+            }
+        }
+        var beans = initialised("com.sun.beans.introspect.ClassInfo");
+        if (beans != null) {
+            for (var type : new ArrayList<>(loader.classes)) {
+                Opened.call(beans, "remove", type);
+            }
+        }
+    }
+
+    private static boolean mentions(Object key, ClassLoader loader) {
+        return switch (key) {
+            case Class<?> type -> type.getClassLoader() == loader;
+            case GenericArrayType array -> mentions(array.getGenericComponentType(), loader);
+            case ParameterizedType type ->
+                    mentions(type.getRawType(), loader)
+                            || Arrays.stream(type.getActualTypeArguments())
+                                    .anyMatch(argument -> mentions(argument, loader));
+            case null, default -> false;
+        };
+    }
+
+    /// Returns null if no program has used the class.
+    private static Class<?> initialised(String name) {
+        var type = ClassLoader.findBootstrapClassOrNull(name);
+        return type == null || UNSAFE.shouldBeInitialized(type) ? null : type;
+    }
+
+    private static Object read(String path) {
+        var names = path.split(" ");
+        var type = initialised(names[0]);
+        if (type == null) {
+            return null;
+        }
+        var value = UNSAFE.getReference(type, UNSAFE.objectFieldOffset(type, names[1]));
+        for (int i = 2; i < names.length; i++) {
+            value = UNSAFE.getReference(value, offset(value.getClass(), names[i]));
+        }
+        return value;
+    }
+
+    private static long offset(Class<?> type, String name) {
+        for (var field : type.getDeclaredFields0(false)) {
+            if (field.getName().equals(name)) {
+                return UNSAFE.objectFieldOffset(field);
+            }
+        }
+        return offset(type.getSuperclass(), name);
+    }
+}

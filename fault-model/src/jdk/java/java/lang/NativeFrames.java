@@ -1,0 +1,92 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.vm.annotation.Hidden;
+
+/// Keeps stack traces the same when a [GuardedClass] is initialised.
+///
+/// The JVM would call the initialiser from a native method. Here a method of the same name calls
+/// it, and its frame is shown as that native method. All other frames in between are hidden.
+public final class NativeFrames {
+
+    private static final int NATIVE_LINE = -2;
+
+    private NativeFrames() {}
+
+    static void forName0(Class<?> type) {
+        GuardedClass.initialise(type);
+    }
+
+    /// Asks a loader for a class that only an earlier process has defined.
+    static void forName0(ClassLoader loader, String name) throws ClassNotFoundException {
+        loader.loadClass(name);
+    }
+
+    static void ensureClassInitialized0(Class<?> type) {
+        GuardedClass.initialise(type);
+    }
+
+    static void allocateInstance(Class<?> type) {
+        GuardedClass.initialise(type);
+    }
+
+    static void defineClass0(Class<?> type) {
+        GuardedClass.initialise(type);
+    }
+
+    /// Called from `java.io`.
+    public static void hasStaticInitializer(Class<?> type) {
+        GuardedClass.initialise(type);
+    }
+
+    /// Stands for frames that cannot be reproduced. Reading this frame invalidates the run.
+    static void unknown(Class<?> type) {
+        GuardedClass.initialise(type);
+    }
+
+    @Hidden
+    @InPlaceOf(StackTraceElement.class)
+    public static void computeFormat(StackTraceElement frame) {
+        if (frame.declaringClassObject == NativeFrames.class) {
+            switch (frame.methodName) {
+                case "forName0" -> show(frame, "java.lang.", "Class");
+                case "defineClass0" -> show(frame, "java.lang.", "ClassLoader");
+                case "hasStaticInitializer" -> show(frame, "java.io.", "ObjectStreamClass");
+                case "unknown" -> ReusedLoader.invalidateRunHere();
+                default -> show(frame, "jdk.internal.misc.", "Unsafe");
+            }
+        }
+        frame.computeFormat();
+    }
+
+    private static void show(StackTraceElement frame, String prefix, String simpleName) {
+        frame.declaringClass = (prefix + simpleName).intern();
+        frame.fileName = (simpleName + ".java").intern();
+        frame.lineNumber = NATIVE_LINE;
+    }
+
+    /// The JVM remembers that a class is missing, and then throws without asking the loader. That
+    /// exception lacks the loader's frames, which a process sees the first time.
+    @Hidden
+    @InPlaceOf(Throwable.class)
+    public static StackTraceElement[] getOurStackTrace(Throwable thrown) {
+        if (ClassGuards.areInUse && thrown.backtrace != null) {
+            var cause = thrown instanceof NoClassDefFoundError ? thrown.cause : thrown;
+            if (cause instanceof ClassNotFoundException missing && isRemembered(missing)) {
+                ReusedLoader.invalidateRunHere();
+            }
+        }
+        return thrown.getOurStackTrace();
+    }
+
+    private static boolean isRemembered(Throwable missing) {
+        var loader = ReusedLoader.here();
+        if (loader == null || loader.isFirstUse() || missing.backtrace == null) {
+            return false;
+        }
+        var frames = StackTraceElement.of(missing.backtrace, missing.depth);
+        var method = frames.length == 0 ? "" : frames[0].methodName;
+        return !method.endsWith("Class") && !method.startsWith("forName");
+    }
+}

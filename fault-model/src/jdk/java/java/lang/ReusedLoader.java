@@ -1,0 +1,202 @@
+package java.lang;
+
+import io.faultline.jdk.ClassChanges;
+import io.faultline.jdk.ClassReuse;
+import io.faultline.jdk.ClassReuse.GuardedFile;
+import io.faultline.jdk.HashCodes;
+
+import jdk.internal.vm.Monitors;
+
+import java.net.ClassPaths;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The [guarded classes][GuardedClass] of a loader that one process after the other uses.
+public final class ReusedLoader {
+
+    /// Generated classes accumulate if each process gives them new names.
+    private static final int MOST_GENERATED = 5_000;
+
+    final ClassReuse reuse;
+    final Map<String, Module> proxyModules = new HashMap<>();
+
+    private final ClassLoader loader;
+    private final List<GuardedClass> classes = new ArrayList<>();
+    private final Map<String, GuardedClass> named = new HashMap<>();
+    private final List<RelinkedSwitch> switches = new ArrayList<>();
+    private boolean isFirstUse = true;
+
+    /// The classes that were added after the first process, and are not from the class path.
+    private int generated;
+
+    private ReusedLoader(ClassLoader loader, ClassReuse reuse) {
+        this.loader = loader;
+        this.reuse = reuse;
+    }
+
+    /// Returns null unless this is the loader of a class path, and defines guarded classes.
+    static ReusedLoader of(ClassLoader loader) {
+        if (!(loader instanceof ClassChanges changes) || !changes.isGuarded()) {
+            return null;
+        }
+        if (loader.faultlineReuse == null) {
+            ClassGuards.areInUse = true;
+            loader.faultlineReuse = new ReusedLoader(loader, changes.reuse());
+        }
+        return (ReusedLoader) loader.faultlineReuse;
+    }
+
+    /// That of the calling process, or null.
+    static ReusedLoader here() {
+        var jvm = ProgramThreads.jvm();
+        return jvm == null ? null : of(jvm.loader());
+    }
+
+    /// Returns null if the classes that a loader defines now are ordinary ones.
+    static ReusedLoader responsibleFor(ClassLoader loader) {
+        if (ProgramAgents.isOfJvm(loader)) {
+            return null;
+        }
+        return loader instanceof ClassChanges ? of(loader) : here();
+    }
+
+    static void invalidateRunHere() {
+        var reused = here();
+        if (reused != null) {
+            reused.reuse.invalidateRun();
+        }
+    }
+
+    /// Invalidates the run, and returns an error with which the thread leaves the JDK.
+    LinkageError diverged(String name) {
+        reuse.invalidateRun();
+        return new LinkageError(name + " cannot be reused; the run is repeated with new classes");
+    }
+
+    boolean isFirstUse() {
+        return isFirstUse;
+    }
+
+    /// Returns null, and invalidates the run, if a class cannot be guarded.
+    GuardedFile guard(byte[] bytes, int from, int length) {
+        var file = reuse.guard(Arrays.copyOfRange(bytes, from, from + length));
+        if (file == null) {
+            reuse.invalidateRun();
+        }
+        return file;
+    }
+
+    /// Returns the class that an earlier process has generated from the same bytes; null if the JVM
+    /// is to define the class, or to reject it as a duplicate.
+    Class<?> redefined(ClassLoader definer, GuardedFile file) {
+        var earlier = definer == loader ? named.get(file.name()) : null;
+        if (earlier == null || isFirstUse || earlier.isGenerated && !earlier.isDormant) {
+            return null;
+        }
+        if (!earlier.isDormant || !Arrays.equals(earlier.file.bytes(), file.bytes())) {
+            throw diverged(file.name());
+        }
+        earlier.isDormant = false;
+        return earlier.type;
+    }
+
+    /// @param original the class file without guards
+    void addNamed(Class<?> type, GuardedFile file, byte[] original) {
+        if (type.getClassLoader() != loader) {
+            new GuardedClass(type, file, this, true);
+            return;
+        }
+        var listed = reuse.onClassPath(file.name()).orElse(null);
+        if (listed != null && !Arrays.equals(listed, original)) {
+            reuse.retire(); // The program has replaced a class of its class path.
+        }
+        var guarded = new GuardedClass(type, file, this, listed == null);
+        named.put(file.name(), guarded);
+        add(guarded);
+    }
+
+    /// @param isStrong whether the class lives as long as its loader, like that of a lambda
+    void addHidden(Class<?> type, GuardedFile file, boolean isStrong) {
+        var guarded = new GuardedClass(type, file, this, false);
+        if (isStrong && type.getClassLoader() == loader) {
+            add(guarded);
+        }
+    }
+
+    private void add(GuardedClass guarded) {
+        classes.add(guarded);
+        if (!isFirstUse && (guarded.isGenerated || guarded.type.isHidden())) {
+            generated++;
+        }
+    }
+
+    void add(RelinkedSwitch site) {
+        switches.add(site);
+    }
+
+    /// Whether the running process has certainly loaded a class of a package.
+    boolean hasUsedPackage(String name) {
+        for (var guarded : classes) {
+            boolean isUsed =
+                    guarded.isGenerated ? !guarded.isDormant : !ClassGuards.isPending(guarded.type);
+            if (isUsed && guarded.type.getPackageName().equals(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Removes all that a dead process has left in its loader.
+    ///
+    /// @param threads the threads that the process had
+    /// @return whether another process can use the loader
+    public static boolean reset(ClassLoader loader, List<Thread> threads) {
+        var reused = of(loader);
+        return reused != null
+                && reused.generated < MOST_GENERATED
+                && !reused.isHeldBy(threads)
+                && reused.reset();
+    }
+
+    private boolean reset() {
+        isFirstUse = false;
+        switches.forEach(RelinkedSwitch::relink);
+        boolean isClean = true;
+        for (var guarded : classes) {
+            isClean &= guarded.reset();
+        }
+        loader.classLoaderValueMap = null;
+        loader.classAssertionStatus = null;
+        loader.packageAssertionStatus = null;
+        loader.defaultAssertionStatus = false;
+        ClassPaths.forgetResources(loader);
+        JdkClassCaches.evict(loader);
+        return isClean;
+    }
+
+    /// Dead threads never unwind. One may be inside an initialiser, or may hold or wait for the
+    /// monitor of an object that outlives the process.
+    private boolean isHeldBy(List<Thread> threads) {
+        if (threads.stream().anyMatch(it -> ((VirtualThread) it).carrierThread != null)) {
+            return true;
+        }
+        var locked = new ArrayList<Object>(List.of(loader));
+        classes.forEach(guarded -> locked.add(guarded.type));
+        locked.removeIf(HashCodes::isUnlocked);
+        return !locked.isEmpty() && threads.stream().anyMatch(it -> mayUse(it, locked));
+    }
+
+    private static boolean mayUse(Thread thread, List<Object> locked) {
+        int state = ((VirtualThread) thread).state;
+        if (state == VirtualThread.TERMINATED || state == VirtualThread.STARTED) {
+            return false;
+        }
+        var monitors = Monitors.of(thread);
+        boolean isQueued = state >= VirtualThread.BLOCKING && state <= VirtualThread.TIMED_WAIT;
+        return isQueued && monitors.wanted() == null
+                || locked.stream().anyMatch(it -> it == monitors.wanted() || monitors.owns(it));
+    }
+}

@@ -1,0 +1,55 @@
+package java.lang.invoke;
+
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.vm.annotation.Hidden;
+
+import java.lang.reflect.Modifier;
+
+/// The members of guarded classes, as method handles see them. See [ClassGuards].
+public final class GuardedMembers {
+
+    private GuardedMembers() {}
+
+    /// Returns what [#call] takes, for a static method without parameters or result.
+    ///
+    /// @param resolved the JVM's handle of the method, from a stack frame
+    public static Object staticMethod(Class<?> type, Object resolved) {
+        var member = new MemberName();
+        member.clazz = type;
+        member.flags =
+                MethodHandleNatives.Constants.MN_IS_METHOD
+                        | Modifier.STATIC
+                        | MethodHandleNatives.Constants.REF_invokeStatic
+                                << MethodHandleNatives.Constants.MN_REFERENCE_KIND_SHIFT;
+        member.method = (ResolvedMethodName) resolved;
+        return member;
+    }
+
+    /// Calls a method without adding a visible frame.
+    @Hidden
+    public static void call(Object method) throws Throwable {
+        MethodHandle.linkToStatic((MemberName) method);
+    }
+
+    @InPlaceOf(MemberName.class)
+    public static int getModifiers(MemberName member) {
+        return member.getModifiers() | (wasFinal(member) ? Modifier.FINAL : 0);
+    }
+
+    @InPlaceOf(MemberName.class)
+    public static boolean isFinal(MemberName member) {
+        return member.isFinal() || wasFinal(member);
+    }
+
+    @InPlaceOf(MemberName.class)
+    public static boolean isTrustedFinalField(MemberName member) {
+        return member.isTrustedFinalField() || wasFinal(member);
+    }
+
+    private static boolean wasFinal(MemberName member) {
+        return member.isField()
+                && member.isStatic()
+                && ClassGuards.wasFinal(member.getDeclaringClass(), member.getName());
+    }
+}

@@ -1,0 +1,33 @@
+package jdk.internal.misc;
+
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.vm.annotation.Hidden;
+
+/// Makes `Unsafe` report and initialise guarded classes as [ClassGuards] sees them.
+public final class GuardedUnsafe {
+
+    private GuardedUnsafe() {}
+
+    @Hidden
+    @InPlaceOf(Unsafe.class)
+    public static boolean shouldBeInitialized0(Unsafe unsafe, Class<?> type) {
+        return ClassGuards.isPending(type) || unsafe.shouldBeInitialized0(type);
+    }
+
+    @Hidden
+    @InPlaceOf(Unsafe.class)
+    public static void ensureClassInitialized0(Unsafe unsafe, Class<?> type) {
+        if (ClassGuards.isPending(type)) {
+            ClassGuards.ensureInitialised(type);
+        } else {
+            unsafe.ensureClassInitialized0(type);
+        }
+    }
+
+    /// Performs the JVM's own initialisation.
+    @Hidden
+    public static void initialiseInJvm(Class<?> type) {
+        Unsafe.getUnsafe().ensureClassInitialized0(type);
+    }
+}

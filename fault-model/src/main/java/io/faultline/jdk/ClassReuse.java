@@ -1,0 +1,52 @@
+package io.faultline.jdk;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the patched JDK asks and reports about a class loader that successive processes may use.
+///
+/// The JVM initialises a class only once. A reused loader therefore defines *guarded* classes,
+/// whose initialisation Faultline performs, so that it can be repeated for each process.
+public interface ClassReuse {
+
+    /// A static field.
+    ///
+    /// @param kind the first character of its descriptor
+    /// @param wasFinal whether it lost `final`, because the JIT compiler would keep its value
+    record StaticField(String name, char kind, boolean wasFinal) {}
+
+    /// A class file with initialisation guards.
+    ///
+    /// @param name the binary name of the class
+    /// @param hasDefaultMethods whether it is an interface that is initialised together with the
+    ///   classes that implement it
+    /// @param members the name and descriptor of each static field and method
+    record GuardedFile(
+            String name,
+            byte[] bytes,
+            boolean hasInitialiser,
+            boolean hasDefaultMethods,
+            List<StaticField> fields,
+            Set<String> members) {}
+
+    /// Whether the classes of the process are guarded, including those of its own loaders.
+    boolean isGuarded();
+
+    /// Adds the guards to a class file.
+    ///
+    /// @return null if that is impossible
+    GuardedFile guard(byte[] type);
+
+    /// Returns the class file that the loader would define for a name.
+    Optional<byte[]> onClassPath(String name);
+
+    /// The process is unaffected, but has left state in its loader that cannot be reset.
+    void retire();
+
+    /// The process may behave differently than with a new loader, so the run must be repeated.
+    void invalidateRun();
+
+    /// The program loads a JNI library, whose state and class lookups the guards do not cover.
+    void loadsNativeCode();
+}

@@ -1,0 +1,123 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.GuestJvm;
+import io.faultline.jdk.Launch;
+import io.faultline.jdk.Platform;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Gives a program the class loader of its previous process, with every class reset, so that a JVM
+/// defines and compiles the classes once instead of at every start.
+///
+/// The first run of a program uses new loaders with ordinary classes. So a single run pays nothing,
+/// and a repetition in a fresh JVM checks the reuse. A run in which reuse might have made a
+/// difference is discarded, and repeated with new loaders.
+public final class LoaderPool {
+
+    /// The runs after which a program that none of them has started is forgotten.
+    private static final int IDLE_RUNS = 8;
+
+    private static final Map<Key, LoaderSlot> SLOTS = new LinkedHashMap<>();
+
+    private static int run;
+    private static boolean isOpen;
+    private static boolean isInvalid;
+    private static int reuses;
+    private static int repetitions;
+
+    /// What must be equal for two processes to use the same loader. With the host in it, no two of
+    /// them are alive at once.
+    private record Key(
+            String host,
+            String main,
+            ClassCache classes,
+            String classPath,
+            List<Launch.PackageAccess> packages) {}
+
+    private LoaderPool() {}
+
+    /// Performs a run whose programs may reuse loaders, and ends its processes.
+    ///
+    /// @param simulation is called again if its first result is invalid
+    /// @param hasStopped whether a result means that no thread of a program is running
+    @SuppressWarnings("PMD.UnusedAssignment") // The simulation reads `isOpen`.
+    public static <T> T run(Supplier<T> simulation, Predicate<T> hasStopped) {
+        run++;
+        isInvalid = false;
+        isOpen = !Boolean.getBoolean(GuestJvm.DEBUG_PROPERTY);
+        T result;
+        try {
+            result = simulation.get();
+        } finally {
+            isOpen = false;
+            if (isInvalid) {
+                endProcesses();
+            }
+        }
+        if (isInvalid) {
+            repetitions++;
+            result = simulation.get();
+        }
+        if (hasStopped.test(result)) {
+            endProcesses();
+        } else {
+            SLOTS.clear();
+        }
+        return result;
+    }
+
+    private static void endProcesses() {
+        SLOTS.values().forEach(LoaderSlot::reclaim);
+        SLOTS.values().removeIf(slot -> slot.lastRun() < run - IDLE_RUNS);
+        GuestJvm.endAll();
+    }
+
+    /// Returns the loader for a new process, which [#start] must start next.
+    static ProgramLoader loader(ProcessSpec command, Launch launch) {
+        var fresh = new ProgramLoader(command, launch);
+        if (!isOpen || isInvalid || launch.agents() != null) {
+            return fresh;
+        }
+        var key =
+                new Key(
+                        command.node().name(),
+                        command.main(),
+                        fresh.classes(),
+                        List.of(fresh.getURLs()).toString(),
+                        launch.packages());
+        var loader = SLOTS.computeIfAbsent(key, _ -> new LoaderSlot(run)).lend(fresh, run);
+        reuses += loader.equals(fresh) ? 0 : 1;
+        return loader;
+    }
+
+    /// Starts a process.
+    static GuestJvm start(Platform platform, ProgramLoader loader, Runnable main) {
+        var jvm = GuestJvm.start(platform, loader, main);
+        if (loader.reuse() != null) {
+            loader.reuse().usedBy(jvm);
+        }
+        return jvm;
+    }
+
+    /// Stops all programs, so that the run ends quickly and can be repeated.
+    static void invalidateRun() {
+        if (isOpen) {
+            isInvalid = true;
+            GuestJvm.freezeAll();
+        }
+    }
+
+    /// How many processes have got the loader of an earlier one.
+    static int reuses() {
+        return reuses;
+    }
+
+    /// How many runs have been repeated.
+    static int repetitions() {
+        return repetitions;
+    }
+}

@@ -1,0 +1,65 @@
+package io.faultline.model.runtime;
+
+/// The loader of one program on one host, and the decision whether reusing it pays.
+final class LoaderSlot {
+
+    /// The successful reuses after which earlier setbacks no longer count.
+    private static final int RECOVERY = 16;
+
+    private static final int MOST_SETBACKS = 10;
+
+    private ProgramLoader loader;
+    private int lastRun;
+
+    /// The first run in which the program gets guarded classes.
+    private int guardedFrom;
+
+    private int setbacks;
+    private int successes;
+
+    LoaderSlot(int run) {
+        guardedFrom = run + 1;
+    }
+
+    int lastRun() {
+        return lastRun;
+    }
+
+    /// Returns the previous loader if it can be reused, and otherwise the fresh one.
+    ProgramLoader lend(ProgramLoader fresh, int run) {
+        lastRun = run;
+        if (loader != null && loader.reuse().isInUse()) {
+            return fresh;
+        }
+        reclaim();
+        if (loader != null && loader.isEquivalentTo(fresh)) {
+            loader.relaunch(fresh.launch());
+            if (++successes >= RECOVERY) {
+                setbacks = 0;
+            }
+        } else {
+            loader = fresh;
+            loader.track(new LoaderUse(this, fresh.classes(), run >= guardedFrom));
+        }
+        return loader;
+    }
+
+    /// Ends the process, and resets its loader or drops it.
+    void reclaim() {
+        if (loader != null && !loader.reuse().reset()) {
+            loader = null;
+        }
+    }
+
+    /// Suspends reuse, each time for four times as many runs.
+    void setBack() {
+        guardedFrom = Math.max(guardedFrom, lastRun + (1 << 2 * setbacks));
+        setbacks = Math.min(setbacks + 1, MOST_SETBACKS);
+        successes = 0;
+    }
+
+    /// Ends reuse for this program.
+    void giveUp() {
+        guardedFrom = Integer.MAX_VALUE;
+    }
+}

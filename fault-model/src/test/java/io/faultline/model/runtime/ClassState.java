@@ -1,0 +1,276 @@
+package io.faultline.model.runtime;
+
+import java.beans.Introspector;
+import java.io.ObjectStreamClass;
+import java.io.Serializable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/// A program that prints what it can observe of the state of its classes. Its argument selects the
+/// part that runs.
+final class ClassState {
+
+    private static final String GENERATED = ClassState.class.getPackageName() + ".Generated";
+    private static final List<String> INITIALISED = new ArrayList<>();
+
+    private static int starts;
+
+    private ClassState() {}
+
+    public static void main(String[] args) throws Throwable {
+        System.out.println("starts: " + ++starts);
+        switch (args[0]) {
+            case "order" -> order();
+            case "reflection" -> reflection();
+            case "caches" -> caches();
+            case "generate" -> generate(args[1]);
+            case "lock" -> holdLock();
+            case "block" -> block();
+            case "fail" -> failTwice();
+            default -> throw new IllegalArgumentException(args[0]);
+        }
+    }
+
+    /// Records an initialiser and the three frames that led to it.
+    private static int note(String name) {
+        INITIALISED.add(name);
+        System.out.println(
+                name + " at " + Arrays.asList(new Throwable().getStackTrace()).subList(1, 4));
+        return INITIALISED.size();
+    }
+
+    interface Constants {
+        int CONSTANT = note("Constants");
+    }
+
+    interface Defaults {
+        int ID = note("Defaults");
+
+        int get();
+
+        default int twice() {
+            return 2 * get();
+        }
+    }
+
+    interface OfLambda {
+        int ID = INITIALISED.add("OfLambda") ? 1 : 0;
+
+        int get();
+
+        default int twice() {
+            return 2 * get();
+        }
+    }
+
+    static class Parent {
+        static int inherited = note("Parent");
+    }
+
+    static class Child extends Parent implements Constants, Defaults {
+        static final int ID = note("Child");
+
+        private final int argument;
+
+        Child(int argument) {
+            this.argument = argument;
+        }
+
+        @Override
+        public int get() {
+            return ID + argument;
+        }
+    }
+
+    static class Referenced {
+        static final int ID = note("Referenced");
+
+        static int id() {
+            return ID;
+        }
+    }
+
+    static class Broken {
+        static final int ID = Integer.parseInt("broken");
+    }
+
+    private static void order() {
+        Child.inherited++;
+        INITIALISED.add("inherited " + Child.inherited);
+        new Child(note("argument")).twice();
+        INITIALISED.add("constant " + Child.CONSTANT);
+        IntSupplier reference = Referenced::id;
+        OfLambda lambda = () -> 1;
+        INITIALISED.add("linked");
+        INITIALISED.add("sum " + (reference.getAsInt() + lambda.twice()));
+        try {
+            INITIALISED.add("parsed " + Broken.ID);
+        } catch (ExceptionInInitializerError e) {
+            INITIALISED.add(e.getCause().getClass().getSimpleName());
+            e.printStackTrace(System.out);
+        }
+        System.out.println("order: " + INITIALISED);
+    }
+
+    static class ByName {
+        static final int ID = note("ByName");
+    }
+
+    static class ByField {
+        static final int ID = note("ByField");
+    }
+
+    static class ByHandle {
+        static final int ID = note("ByHandle");
+
+        static void call() {}
+    }
+
+    static class ByVarHandle {
+        static int id = note("ByVarHandle");
+    }
+
+    static class ByUnsafe {
+        static final int ID = note("ByUnsafe");
+    }
+
+    @SuppressWarnings("serial") // The default version is what is tested.
+    static class BySerialization implements Serializable {
+        static final int ID = note("BySerialization");
+    }
+
+    private static void reflection() throws Throwable {
+        var lookup = MethodHandles.lookup();
+        Class.forName(ByName.class.getName(), false, ClassState.class.getClassLoader());
+        var handle = lookup.findStatic(ByHandle.class, "call", MethodType.methodType(void.class));
+        var variable = lookup.findStaticVarHandle(ByVarHandle.class, "id", int.class);
+        var field = ByField.class.getDeclaredField("ID");
+        INITIALISED.add("found");
+        Class.forName(ByName.class.getName());
+        field.get(null);
+        handle.invokeExact();
+        variable.getAndAdd(1);
+        var unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+        unsafe.setAccessible(true);
+        unsafe.getType()
+                .getMethod("allocateInstance", Class.class)
+                .invoke(unsafe.get(null), ByUnsafe.class);
+        System.out.println(ObjectStreamClass.lookup(BySerialization.class).getSerialVersionUID());
+        System.out.println("order: " + INITIALISED);
+        System.out.println("modifiers: " + Modifier.toString(field.getModifiers()));
+        System.out.println("methods: " + Arrays.toString(ByHandle.class.getDeclaredMethods()));
+        field.setAccessible(true);
+        attempt(() -> {
+            field.set(null, 1);
+            return "written";
+        });
+        attempt(() -> lookup.findStaticSetter(ByField.class, "ID", int.class));
+    }
+
+    private static void attempt(Callable<?> action) {
+        try {
+            System.out.println(action.call());
+        } catch (Exception | LinkageError e) {
+            System.out.println(e.getClass().getSimpleName());
+        }
+    }
+
+    sealed interface Paint {}
+
+    enum Colour implements Paint {
+        RED,
+        GREEN
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Coloured {
+        Colour value() default Colour.GREEN;
+    }
+
+    @Coloured
+    public static class Bean {
+        @Coloured(Colour.RED)
+        public int getSize() {
+            return 1;
+        }
+    }
+
+    private static int number(Paint paint) {
+        return switch (paint) {
+            case Colour.RED -> 1;
+            case Colour.GREEN -> 2;
+        };
+    }
+
+    private static void caches() throws Exception {
+        var getter = Introspector.getBeanInfo(Bean.class, Object.class).getPropertyDescriptors()[0];
+        var constants =
+                List.of(
+                        Colour.valueOf("RED"),
+                        Colour.class.getEnumConstants()[1],
+                        getter.getReadMethod().getAnnotation(Coloured.class).value(),
+                        Bean.class.getAnnotation(Coloured.class).value());
+        var current = List.of(Colour.RED, Colour.GREEN, Colour.RED, Colour.GREEN);
+        System.out.println("same constants: " + constants.equals(current));
+        System.out.println("switch: " + number(Colour.RED) + number(Colour.GREEN));
+        List<Supplier<Runnable>> sites = List.of(() -> () -> {}, () -> () -> {});
+        int first = (int) (Math.random() * 2);
+        System.out.println(sites.get(first).get() + " " + sites.get(1 - first).get());
+        System.out.println(Bean.class.getAnnotation(Coloured.class).getClass());
+        Class<?>[] types = {Defaults.class};
+        var proxy = Proxy.newProxyInstance(types[0].getClassLoader(), types, (_, _, _) -> 7);
+        System.out.println(proxy.getClass() + " " + ((Defaults) proxy).get());
+    }
+
+    /// Defines a class with a static field of the given name.
+    private static void generate(String field) throws ReflectiveOperationException {
+        attempt(() -> Class.forName(GENERATED));
+        var bytes =
+                ClassFile.of()
+                        .build(
+                                ClassDesc.of(GENERATED),
+                                to -> to.withField(field, ConstantDescs.CD_int, Modifier.STATIC));
+        var counter = MethodHandles.lookup().defineClass(bytes).getDeclaredFields()[0];
+        counter.setInt(null, counter.getInt(null) + 1);
+        System.out.println(counter.getName() + ": " + counter.getInt(null));
+        attempt(() -> Class.forName(GENERATED).getSimpleName());
+        attempt(() -> MethodHandles.lookup().defineClass(bytes));
+    }
+
+    private static synchronized void holdLock() throws InterruptedException {
+        System.out.println("locked");
+        Thread.sleep(100_000);
+    }
+
+    static class Slow {
+        static {
+            System.out.println("before");
+            LockSupport.parkNanos(100_000_000_000L);
+        }
+
+        static void call() {}
+    }
+
+    private static void block() {
+        Slow.call();
+    }
+
+    private static void failTwice() {
+        attempt(() -> Broken.ID);
+        attempt(() -> Broken.ID);
+    }
+}

@@ -1,0 +1,138 @@
+package io.faultline.model.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.Settings;
+import io.faultline.model.TestRun;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Crash;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.observation.ProgramObserved.Printed;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// A process cannot tell whether earlier processes have used its classes.
+class LoaderPoolTest {
+
+    private static final NodeId NODE = new NodeId("n1");
+    private static final int SEEDS = 4;
+
+    private int reuses;
+    private int repetitions;
+
+    @BeforeEach
+    void forgetEarlierPrograms() {
+        LoaderPool.run(() -> null, _ -> false);
+        reuses = LoaderPool.reuses();
+        repetitions = LoaderPool.repetitions();
+    }
+
+    /// The output of two processes, before and after a crash.
+    private static List<String> output(long seed, String... arguments) {
+        var program =
+                new ProcessSpec(
+                        NODE,
+                        List.of(Path.of("target/test-classes")),
+                        ClassState.class.getName(),
+                        List.of(arguments));
+        return new TestRun(Settings.of(2), seed, program.named("it"))
+                .during(1000, 2000, new Crash(List.of(), Selector.of(NODE)))
+                .until(3000)
+                .trace()
+                .all(Printed.class)
+                .map(Printed::line)
+                .toList();
+    }
+
+    private static List<String> pooled(long seed, String... arguments) {
+        var lines = LoaderPool.run(() -> output(seed, arguments), _ -> true);
+        assertThat(lines).isEqualTo(output(seed, arguments));
+        assertThat(lines)
+                .filteredOn(it -> it.startsWith("starts"))
+                .containsExactly("starts: 1", "starts: 1");
+        return lines;
+    }
+
+    /// Compares several seeds with and without the pool, and returns the output of the last.
+    private static List<String> lastOfSeeds(String... arguments) {
+        return IntStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> pooled(seed, arguments))
+                .toList()
+                .getLast();
+    }
+
+    /// The first run has ordinary classes, and the next process defines the guarded ones.
+    private void assertAllLaterProcessesReusedTheLoader() {
+        assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * (SEEDS - 1) - 1);
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+    }
+
+    @Test
+    void classesAreInitialisedAgainInTheOrderOfTheJvm() {
+        assertThat(lastOfSeeds("order"))
+                .endsWith(
+                        "order: [Parent, inherited 2, Defaults, Child, argument, Constants,"
+                                + " constant 6, OfLambda, linked, Referenced, sum 12,"
+                                + " NumberFormatException]");
+        assertAllLaterProcessesReusedTheLoader();
+    }
+
+    @Test
+    void reflectionInitialisesClassesAndShowsThemUnchanged() {
+        assertThat(lastOfSeeds("reflection"))
+                .contains(
+                        "order: [found, ByName, ByField, ByHandle, ByVarHandle, ByUnsafe,"
+                                + " BySerialization]",
+                        "modifiers: static final")
+                .endsWith("IllegalAccessException", "IllegalAccessException");
+        assertAllLaterProcessesReusedTheLoader();
+    }
+
+    @Test
+    void theJdkKeepsNoConstantLambdaOrProxyOfAnEarlierProcess() {
+        assertThat(lastOfSeeds("caches"))
+                .contains("same constants: true", "switch: 12")
+                .last()
+                .asString()
+                .endsWith(" 7");
+        assertAllLaterProcessesReusedTheLoader();
+    }
+
+    @Test
+    void aGeneratedClassIsMissingUntilTheProcessDefinesItAgain() {
+        assertThat(lastOfSeeds("generate", "count"))
+                .endsWith("ClassNotFoundException", "count: 1", "Generated", "LinkageError");
+        assertAllLaterProcessesReusedTheLoader();
+    }
+
+    @Test
+    void aRunIsRepeatedIfItGeneratesAnotherClassUnderTheSameName() {
+        lastOfSeeds("generate", "count");
+        assertThat(pooled(1, "generate", "other")).contains("other: 1");
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions + 1);
+    }
+
+    @Test
+    void aRunIsRepeatedIfItUsesAClassWhoseInitialiserHasFailed() {
+        assertThat(lastOfSeeds("fail"))
+                .endsWith("ExceptionInInitializerError", "NoClassDefFoundError");
+        assertThat(LoaderPool.repetitions()).isGreaterThan(repetitions);
+    }
+
+    @Test
+    void aLoaderIsDroppedIfADeadThreadHoldsTheMonitorOfAClass() {
+        assertThat(lastOfSeeds("lock")).endsWith("locked");
+        assertThat(LoaderPool.reuses()).isEqualTo(reuses);
+    }
+
+    @Test
+    void aLoaderIsDroppedIfADeadThreadIsInsideAnInitialiser() {
+        assertThat(lastOfSeeds("block")).endsWith("before");
+        assertThat(LoaderPool.reuses()).isEqualTo(reuses);
+    }
+}
