@@ -30,7 +30,8 @@ public final class ClientDriver {
 
     private ClientDriver(DriverArguments settings) throws NoSuchAlgorithmException {
         this.settings = settings;
-        load = settings.optional("load").map(VariedLoad::new);
+        // A restarted client cannot tell how much of the profile has passed.
+        load = settings.optional("load").filter(_ -> !isRestart).map(VariedLoad::new);
         var http = settings.has("http") ? new HttpTransport(settings.below("http")) : null;
         var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();

@@ -245,7 +245,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
             Mandates mandates,
             List<Finding> findings,
             Map<String, Measurement> measurements,
-            List<String> failed) {
+            List<String> failed,
+            Optional<ProgressJudge> progress) {
         var judgements = new ArrayList<Judgement>();
         var expect = scenario.expect();
         boolean ranPrograms = trace.has(ProgramObserved.class);
@@ -296,9 +297,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         if (ranPrograms || scenario.programs().isPresent()) {
             judgements.addAll(new ProgramJudge(scenario, trace).judge(isComplete(outcome)));
         }
-        ProgressJudge.of(scenario, trace, outcome.clock())
-                .flatMap(progress -> progress.judge(isComplete(outcome)))
-                .ifPresent(judgements::add);
+        progress.flatMap(it -> it.judge(isComplete(outcome))).ifPresent(judgements::add);
         judgements.addAll(
                 new BadEnd(scenario, measurements).judge(Finding.grave(findings, outcome.clock())));
         effects(trace, outcome, asserted.isEmpty() && isNothingExpected(), judgements);
@@ -518,11 +517,13 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     ///
     /// @param mandates what [#check] says
     /// @param findings what was diagnosed
-    List<Found> found(Mandates mandates, Outcome outcome, List<Finding> findings) {
+    List<Found> found(
+            Mandates mandates,
+            Outcome outcome,
+            List<Finding> findings,
+            Optional<ProgressJudge> progress) {
         var found = new ArrayList<>(notNamed(mandates, outcome, findings));
-        ProgressJudge.of(scenario, mandates.trace(), outcome.clock())
-                .flatMap(ProgressJudge::found)
-                .ifPresent(found::add);
+        progress.flatMap(ProgressJudge::found).ifPresent(found::add);
         return scenario.expect().never().contains(ANYTHING)
                 ? found.stream().filter(it -> it.forbidden().isEmpty()).toList()
                 : List.copyOf(found);

@@ -14,6 +14,7 @@ import io.faultline.scenario.execution.MemoryWatch;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.judge.ProgressJudge;
 import io.faultline.scenario.worker.Running;
 
 import java.io.IOException;
@@ -170,6 +171,7 @@ public record Run(Result result, SimulationOutput remains) {
         var measurements = measuring.found();
         var impact = judge.impact(history);
         var findings = judge.diagnose(history, impact);
+        var progress = ProgressJudge.of(scenario, trace, outcome.clock());
         var judgements =
                 judge.judge(
                         trace,
@@ -178,7 +180,8 @@ public record Run(Result result, SimulationOutput remains) {
                         mandates,
                         findings,
                         measurements,
-                        remains.failed());
+                        remains.failed(),
+                        progress);
         remains.flood().ifPresent(exceeded -> Judge.explainEarlyEnd(judgements, exceeded));
         remains.memory()
                 .ifPresent(
@@ -194,7 +197,7 @@ public record Run(Result result, SimulationOutput remains) {
                         measurements,
                         judge.ownMetrics(),
                         findings,
-                        judge.found(mandates, outcome, findings),
+                        judge.found(mandates, outcome, findings, progress),
                         new Verdict(judgements),
                         Judge.DEFINITIONS,
                         scenario.topology().places(),

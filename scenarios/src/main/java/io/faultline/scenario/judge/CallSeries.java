@@ -13,11 +13,13 @@ import io.faultline.report.invariant.history.ClientCall.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -26,8 +28,14 @@ import java.util.regex.Pattern;
 ///
 /// @param noun what one of the calls is called, such as `write`
 /// @param attempts in order of their start
-/// @param excused when the calls may wait although there is no fault, because a lock is held
-record CallSeries(String client, String noun, List<Attempt> attempts, List<Interval> excused) {
+/// @param held when some client held the lock; empty for other calls
+/// @param orphaned from when a holder of the lock ended without releasing it until the next grant
+record CallSeries(
+        String client,
+        String noun,
+        List<Attempt> attempts,
+        List<Interval> held,
+        List<Interval> orphaned) {
 
     /// Reasons for a refusal that mean that the service is unavailable.
     private static final Pattern UNAVAILABLE =
@@ -58,27 +66,32 @@ record CallSeries(String client, String noun, List<Attempt> attempts, List<Inter
     }
 
     /// The series of a run, in order of their first calls.
-    static List<CallSeries> in(Trace trace, long end) {
-        var calls = ClientCall.in(trace);
-        var reader = new AttemptReader(trace, calls, end);
+    ///
+    /// @param declared the clients that are known to report the end of every call
+    static List<CallSeries> in(
+            Trace trace, List<ClientCall> calls, Set<String> declared, long end) {
+        var reader = new AttemptReader(trace, calls, declared, end);
         var series = new LinkedHashMap<List<String>, CallSeries>();
         for (var call : calls) {
-            var noun = noun(call);
+            var lock = isOfLock(call) ? reader.lock(call.object()) : LockUse.NONE;
             series.computeIfAbsent(
-                            List.of(call.client(), noun),
+                            key(call),
                             _ ->
                                     new CallSeries(
                                             call.client(),
-                                            noun,
+                                            noun(call),
                                             new ArrayList<>(),
-                                            isOfLock(call)
-                                                    ? reader.held(call.object())
-                                                    : List.of()))
+                                            lock.held(),
+                                            lock.orphaned()))
                     .attempts
                     .add(reader.attempt(call));
         }
         series.values().forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::from)));
         return List.copyOf(series.values());
+    }
+
+    private static List<String> key(ClientCall call) {
+        return List.of(call.client(), noun(call));
     }
 
     private static boolean isOfLock(ClientCall call) {
@@ -109,10 +122,28 @@ record CallSeries(String client, String noun, List<Attempt> attempts, List<Inter
                 && attempts.stream().noneMatch(it -> it.ending.isResponse());
     }
 
+    /// The same series without the time spent in calls that did not fail.
+    CallSeries failures() {
+        var kept =
+                attempts.stream()
+                        .filter(it -> it.ending != Ending.UNKNOWN)
+                        .map(it ->
+                                it.ending == Ending.FAILED
+                                        ? it
+                                        : new Attempt(it.call, it.to, it.to, it.ending))
+                        .sorted(Comparator.comparingLong(Attempt::from))
+                        .toList();
+        return new CallSeries(client, noun, kept, held, orphaned);
+    }
+
+    private record LockUse(List<Interval> held, List<Interval> orphaned) {
+        static final LockUse NONE = new LockUse(List.of(), List.of());
+    }
+
     private static final class AttemptReader {
 
         private final Trace trace;
-        private final List<ClientCall> calls;
+        private final Set<String> declared;
         private final long end;
 
         // Trace indices by client; looked up, never iterated.
@@ -120,11 +151,17 @@ record CallSeries(String client, String noun, List<Attempt> attempts, List<Inter
         private final Map<String, NavigableSet<Integer>> exits = new HashMap<>();
         private final Map<String, NavigableSet<Integer>> failedConnections = new HashMap<>();
 
-        AttemptReader(Trace trace, List<ClientCall> calls, long end) {
+        // Also looked up only.
+        private final Map<List<String>, NavigableSet<Integer>> invocationsBySeries =
+                new HashMap<>();
+        private final Map<String, List<ClientCall>> callsByLock = new HashMap<>();
+        private final Map<String, LockUse> locks = new HashMap<>();
+        private final Set<String> concurrent = new HashSet<>();
+
+        AttemptReader(Trace trace, List<ClientCall> calls, Set<String> declared, long end) {
             this.trace = trace;
-            this.calls = calls;
+            this.declared = declared;
             this.end = end;
-            calls.forEach(call -> of(invocations, call.client()).add(call.begin()));
             for (var entry :
                     trace.only(
                             NodeCrashed.class,
@@ -140,20 +177,38 @@ record CallSeries(String client, String noun, List<Attempt> attempts, List<Inter
                         };
                 indices.add(entry.index());
             }
+            var lastEnds = new HashMap<String, Integer>();
+            for (var call : calls) {
+                of(invocations, call.client()).add(call.begin());
+                of(invocationsBySeries, key(call)).add(call.begin());
+                if (isOfLock(call)) {
+                    callsByLock.computeIfAbsent(call.object(), _ -> new ArrayList<>()).add(call);
+                }
+                if (ending(call) != Ending.UNKNOWN) {
+                    if (call.begin() < lastEnds.getOrDefault(call.client(), 0)) {
+                        concurrent.add(call.client());
+                    }
+                    lastEnds.put(call.client(), call.end().orElseThrow());
+                }
+            }
         }
 
-        private static NavigableSet<Integer> of(
-                Map<String, NavigableSet<Integer>> indices, String client) {
-            return indices.computeIfAbsent(client, _ -> new TreeSet<>());
+        private static <K> NavigableSet<Integer> of(Map<K, NavigableSet<Integer>> indices, K key) {
+            return indices.computeIfAbsent(key, _ -> new TreeSet<>());
         }
 
         Attempt attempt(ClientCall call) {
             var ending = ending(call);
             long from = time(call.begin());
             long to = call.end().map(this::time).orElse(end);
-            if (ending == Ending.UNKNOWN) {
-                // A client need not report that it has stopped waiting.
-                to = Math.min(to, next(invocations, call.client(), call.begin()));
+            if (ending == Ending.UNKNOWN && !declared.contains(call.client())) {
+                // A client need not report that it has stopped waiting, but the calls of its
+                // other threads do not show that it has.
+                var later =
+                        concurrent.contains(call.client())
+                                ? of(invocationsBySeries, key(call))
+                                : of(invocations, call.client());
+                to = Math.min(to, next(later, call.begin()));
             }
             if (call.kind() == Operation.TAKE && ending != Ending.FAILED) {
                 // A take may block for as long as its queue is empty.
@@ -183,33 +238,43 @@ record CallSeries(String client, String noun, List<Attempt> attempts, List<Inter
                             && UNAVAILABLE.matcher(line).find();
         }
 
-        /// The periods from each acquisition of a lock until its holder releases it or ends.
-        List<Interval> held(String lock) {
-            var own =
-                    calls.stream().filter(it -> isOfLock(it) && it.object().equals(lock)).toList();
-            var releases = new HashMap<String, NavigableSet<Integer>>();
-            own.stream()
-                    .filter(it -> it.kind() == Operation.RELEASE)
-                    .forEach(it -> of(releases, it.client()).add(it.begin()));
-            var held = new ArrayList<Interval>();
-            for (var call : own) {
-                if (call.kind() == Operation.ACQUIRE && ending(call) == Ending.SUCCEEDED) {
-                    int granted = call.end().orElseThrow();
-                    held.add(
-                            new Interval(
-                                    time(granted),
-                                    Math.min(
-                                            next(releases, call.client(), granted),
-                                            next(exits, call.client(), granted))));
-                }
-            }
-            return held;
+        LockUse lock(String name) {
+            return locks.computeIfAbsent(name, _ -> use(callsByLock.get(name)));
         }
 
-        private long next(Map<String, NavigableSet<Integer>> indices, String client, int after) {
-            return Optional.ofNullable(of(indices, client).higher(after))
-                    .map(this::time)
-                    .orElse(end);
+        /// A lock is held from each acquisition until its holder releases it or ends.
+        private LockUse use(List<ClientCall> calls) {
+            var releases = new HashMap<String, NavigableSet<Integer>>();
+            var released = new HashMap<String, NavigableSet<Integer>>();
+            var grants = new TreeSet<Integer>();
+            var acquisitions = new ArrayList<ClientCall>();
+            for (var call : calls) {
+                if (call.kind() == Operation.RELEASE) {
+                    of(releases, call.client()).add(call.begin());
+                    call.end().ifPresent(of(released, call.client())::add);
+                } else if (ending(call) == Ending.SUCCEEDED) {
+                    grants.add(call.end().orElseThrow());
+                    acquisitions.add(call);
+                }
+            }
+            var held = new ArrayList<Interval>();
+            var orphaned = new ArrayList<Interval>();
+            for (var call : acquisitions) {
+                int granted = call.end().orElseThrow();
+                var ends = of(exits, call.client());
+                long until =
+                        Math.min(next(of(releases, call.client()), granted), next(ends, granted));
+                held.add(new Interval(time(granted), until));
+                var exit = ends.higher(granted);
+                if (exit != null && of(released, call.client()).subSet(granted, exit).isEmpty()) {
+                    orphaned.add(new Interval(time(exit), next(grants, exit)));
+                }
+            }
+            return new LockUse(Interval.union(held), orphaned);
+        }
+
+        private long next(NavigableSet<Integer> indices, int after) {
+            return Optional.ofNullable(indices.higher(after)).map(this::time).orElse(end);
         }
 
         private long time(int entry) {

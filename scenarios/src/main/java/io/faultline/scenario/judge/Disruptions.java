@@ -55,7 +55,9 @@ final class Disruptions {
 
     private record Paused(String host) {}
 
-    Disruptions(Programs programs, Trace trace, long end) {
+    /// @param clients the programs that make calls; they are not taken for servers, even if they
+    ///   open a port
+    Disruptions(Programs programs, Set<String> clients, Trace trace, long end) {
         this.end = end;
         firstFault = end;
         trace.all(FaultHealed.class).map(Strike::of).forEach(healed::add);
@@ -72,12 +74,13 @@ final class Disruptions {
                         PortOpened.class)
                 .forEach(this::read);
         active.values().forEach(from -> intervals.add(new Interval(from, end)));
-        firstPorts.keySet().forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
+        firstPorts.keySet().stream()
+                .filter(it -> !clients.contains(it))
+                .forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
         for (var exit : List.copyOf(exited.values())) {
-            boolean hasFinished = code(exit) == 0 && firstPorts.containsKey(exit.actor());
             if (programs.restarts(exit.actor())) {
                 restarted(exit.actor(), end);
-            } else if (hasFinished) {
+            } else if (hasClosedPort(exit) && !clients.contains(exit.actor())) {
                 intervals.add(new Interval(exit.time().nanos(), end));
             }
         }
@@ -136,6 +139,21 @@ final class Disruptions {
 
     private static int code(Trace.Entry exit) {
         return ((ProgramExited) exit.what()).code();
+    }
+
+    private boolean hasClosedPort(Trace.Entry exit) {
+        return code(exit) == 0 && firstPorts.containsKey(exit.actor());
+    }
+
+    /// Whether a program with a port finished before a given time. It may have served the others.
+    boolean hasLostPeer(long until) {
+        return exited.values().stream()
+                .anyMatch(it -> hasClosedPort(it) && it.time().nanos() < until);
+    }
+
+    /// Whether a program exited with code 0, and nothing restarts it.
+    boolean hasFinished(String program) {
+        return exited.containsKey(program) && code(exited.get(program)) == 0;
     }
 
     /// When the first fault began; the end of the run if there was none.

@@ -11,6 +11,11 @@ record Interval(long from, long to) {
         return to - from;
     }
 
+    /// The length of the part that both intervals cover.
+    long overlap(Interval other) {
+        return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
+    }
+
     /// The union of some intervals, as disjoint intervals in order of time.
     static List<Interval> union(List<Interval> intervals) {
         var union = new ArrayList<Interval>();

@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.Found;
+import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -11,6 +12,7 @@ import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.judge.CallSeries.Attempt;
 import io.faultline.scenario.judge.CallSeries.Ending;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Checks that every client that makes calls gets a response within a bound while no fault is
@@ -45,6 +48,7 @@ public final class ProgressJudge {
     private final long end;
     private final Optional<Long> configured;
     private final long base;
+    private final Set<String> declared;
     private final Disruptions disruptions;
     private final List<Interval> periods;
     private final List<CallSeries> series;
@@ -57,15 +61,22 @@ public final class ProgressJudge {
         configured =
                 scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
         base = configured.orElse(DefaultProgressBound.BASE);
-        disruptions = new Disruptions(scenario.programs().orElseThrow(), trace, end);
+        declared = scenario.clients().map(Clients::names).orElse(Set.of());
+        var all = ClientCall.in(trace);
+        var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
+        disruptions = new Disruptions(scenario.programs().orElseThrow(), clients, trace, end);
         periods = disruptions.faultFree();
-        series = periods.isEmpty() ? List.of() : CallSeries.in(trace, end);
+        series = periods.isEmpty() ? List.of() : CallSeries.in(trace, all, declared, end);
         byDefault = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
         for (var calls : series) {
             if (configured.isPresent()
                     || byDefault.hasWorked() && !calls.neverWorked(disruptions.firstFault())) {
-                var due = periods.stream().flatMap(it -> it.without(calls.excused()).stream());
+                var due = periods.stream().flatMap(it -> it.without(calls.held()).stream());
                 stalls.addAll(ClientStall.in(calls, due.toList(), base / FRACTION));
+                if (!calls.held().isEmpty()) {
+                    // Failures add up, however often others take the lock in between.
+                    stalls.addAll(ClientStall.in(calls.failures(), periods, base / FRACTION));
+                }
             }
         }
     }
@@ -88,8 +99,10 @@ public final class ProgressJudge {
         if (violation.isPresent()) {
             return violation.map(this::violated);
         }
-        var undecided = undecided();
-        var held = undecided.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
+        var evidence =
+                new RecoveryEvidence(trace, disruptions, periods, series, base, base / FRACTION);
+        var doubt = undecided().map(this::whyUndecided).or(evidence::missing);
+        var held = doubt.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
         if (held.isPresent() || configured.isEmpty()) {
             return held;
         }
@@ -98,9 +111,7 @@ public final class ProgressJudge {
                         NAME,
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
-                        undecided
-                                .map(this::whyUndecided)
-                                .orElse("no call succeeded after a fault while none was active")));
+                        doubt.orElse("no call succeeded after a fault while none was active")));
     }
 
     /// A wait that never ended, and that the default check could not decide.
@@ -120,7 +131,25 @@ public final class ProgressJudge {
     }
 
     private OptionalLong bound(ClientStall stall) {
-        return configured.map(OptionalLong::of).orElseGet(() -> byDefault.of(stall));
+        if (configured.isPresent()) {
+            return OptionalLong.of(base);
+        }
+        if (excuse(stall).isPresent()) {
+            return OptionalLong.empty();
+        }
+        // An acquire that fails while the lock is held may only have timed out.
+        long held = stall.series().held().stream().mapToLong(stall.span()::overlap).sum();
+        return byDefault.of(stall).stream().map(it -> it + held).findFirst();
+    }
+
+    /// Why a correct system may cause this wait, however long it is.
+    private Optional<String> excuse(ClientStall stall) {
+        if (stall.series().orphaned().stream().anyMatch(it -> it.overlap(stall.span()) > 0)) {
+            return Optional.of("the lock's holder ended, and its lease may not have expired");
+        }
+        return stall.ending() == Ending.UNKNOWN && disruptions.hasLostPeer(stall.span().to())
+                ? Optional.of("a program that may have served the others has finished")
+                : Optional.empty();
     }
 
     private Optional<ClientStall> violation() {
@@ -149,13 +178,25 @@ public final class ProgressJudge {
                 NAME,
                 Concern.LIVENESS,
                 Answer.VIOLATED,
-                "%s (%s: %s): %s"
+                "%s (%s: %s): %s%s"
                         .formatted(
                                 headline(stall),
                                 configured.isPresent() ? "limit" : "default of expect.progress",
                                 Quantity.time(bound(stall).orElseThrow()),
-                                details(stall)),
+                                details(stall),
+                                remedy(stall)),
                 OptionalInt.of(witness(stall)));
+    }
+
+    private String remedy(ClientStall stall) {
+        if (isBlocked(stall) || !disruptions.fatalExits().isEmpty()) {
+            return "";
+        }
+        return "; if such failures are correct, as on a former leader, %sset expect.progress: off"
+                .formatted(
+                        declared.contains(stall.series().client())
+                                ? ""
+                                : "report them as refused (RefusedException) or ");
     }
 
     private String whyUndecided(ClientStall stall) {
@@ -165,7 +206,8 @@ public final class ProgressJudge {
                         headline(stall),
                         details(stall),
                         bound.isEmpty()
-                                ? "a storage fault may need an operator; set expect.progress"
+                                ? excuse(stall).orElse("a storage fault may need an operator")
+                                        + "; set expect.progress"
                                 : "%s is allowed; lengthen phases.quiet or %s expect.progress"
                                         .formatted(
                                                 Quantity.time(bound.getAsLong()),
@@ -248,30 +290,10 @@ public final class ProgressJudge {
     /// What the run says nothing about.
     private String unchecked() {
         var last = periods.getLast();
-        if (last.to() < end) {
-            return "; not checked after %s, when a lasting disruption began"
-                    .formatted(instant(last.to()));
-        }
-        var silent =
-                series.stream()
-                        .filter(calls ->
-                                calls.attempts().stream()
-                                        .noneMatch(it ->
-                                                it.ending() == Ending.SUCCEEDED
-                                                        && it.to() >= last.from()))
-                        .map(it -> it.noun() + " by " + it.client())
-                        .toList();
-        return silent.isEmpty()
-                ? ""
-                : silent.stream()
-                        .limit(LISTED)
-                        .collect(
-                                Collectors.joining(
-                                        ", ",
-                                        "; not confirmed after the last fault: ",
-                                        silent.size() > LISTED
-                                                ? " and " + (silent.size() - LISTED) + " more"
-                                                : ""));
+        return last.to() < end
+                ? "; not checked after %s, when a lasting disruption began"
+                        .formatted(instant(last.to()))
+                : "";
     }
 
     private String quoted(int entry) {

@@ -133,6 +133,14 @@ class ProgressJudgeTest {
             return check(DEFAULT, end).judge(true).orElseThrow();
         }
 
+        Judgement strictly(int end) {
+            return check(STRICT, end).judge(true).orElseThrow();
+        }
+
+        String finding(int end) {
+            return check(DEFAULT, end).found().orElseThrow().sentence();
+        }
+
         Optional<Answer> answer(int end) {
             return check(DEFAULT, end).judge(true).map(Judgement::answer);
         }
@@ -159,7 +167,9 @@ class ProgressJudgeTest {
                                 + " active since 12.000s (default of expect.progress: 30.100s): 48"
                                 + " calls failed, the last with 'call 60 "
                                 + ERROR
-                                + "'");
+                                + "'; if such failures are correct, as on a former leader, report"
+                                + " them as refused (RefusedException) or set expect.progress:"
+                                + " off");
         assertThat(story.trace().get(judgement.witness().orElseThrow()).what())
                 .hasToString("call 60 " + ERROR);
     }
@@ -297,21 +307,146 @@ class ProgressJudgeTest {
     }
 
     @Test
-    void aClientThatHasEndedIsNamedAsNotConfirmed() {
-        var story =
-                afterFault()
-                        .call("client", 11, "write x 2")
-                        .at(13, "client", new ProgramExited(0))
-                        .call("other", 20, 21, "read x", OK);
-        assertThat(story.judgement(90).answer()).isEqualTo(Answer.HELD);
-        assertThat(story.judgement(90).finding())
-                .endsWith("not confirmed after the last fault: write by client");
+    void aClientThatHasEndedMustHaveCompletedItsWork() {
+        var story = afterFault().call("other", 20, 21, "read x", OK);
+        assertThat(story.at(13, "client", new ProgramExited(0)).answer(90)).contains(Answer.HELD);
+        assertThat(story.writes(11, 12, ERROR).answer(90)).isEmpty();
+        var crashed = afterFault().call("other", 20, 21, "read x", OK);
+        assertThat(crashed.at(13, "client", new ProgramExited(1)).answer(90)).isEmpty();
     }
 
     @Test
-    void aCallWithoutAnOutcomeEndsWithTheNextCall() {
-        var story = afterFault().call("client", 11, "write x 2").calls(13, 60, "read x", OK);
+    void aCallWithoutAnOutcomeIsNeverHeldAndViolatesIfTheClientHasThreads() {
+        var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
         assertThat(story.answer(60)).contains(Answer.HELD);
+        assertThat(story.call("client", 14, "write x 2").answer(60)).isEmpty();
+        assertThat(story.strictly(60).finding()).startsWith("client reported no outcome of");
+        assertThat(story.call("client", 1.05, 1.5, "read x", OK).answer(60))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void aClientWithThreadsMayOmitTheOutcomeOfACallThatItRepeats() {
+        var story =
+                afterFault()
+                        .call("client", 1.05, 1.5, "read x", OK)
+                        .call("client", 11, "write x 2");
+        assertThat(story.writes(13, 20, OK).calls(13, 90, "read x", OK).answer(90)).isEmpty();
+    }
+
+    @Test
+    void aDeclaredClientWaitsUntilItReportsAnOutcome() {
+        var declared =
+                parse(
+                        """
+                        apiVersion: faultline/v2
+                        name: s
+                        programs: { server: { main: io.faultline.scenario.DefectiveShop } }
+                        clients:
+                          client:
+                            http: { hosts: server, port: 80 }
+                            write: { post: /, body: $id }
+                            list: { get: / }
+                        phases: { chaos: 10m, quiet: 10s, verify: 10s }
+                        faults: [{ at: 1s, isolation: { nodes: [server] } }]
+                        """);
+        var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
+        assertThat(story.check(declared, 60).judge(true).map(Judgement::answer))
+                .contains(Answer.HELD);
+        story.call("client", 14, "write x 2");
+        assertThat(story.check(declared, 60).judge(true).map(Judgement::answer))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void everySeriesMustSucceedAfterTheLastFault() {
+        var story = afterFault().writes(12, 20, OK).fault("isolation", 20, 22);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.strictly(60).finding())
+                .isEqualTo("no call succeeded after the last fault");
+        assertThat(story.calls(22, 60, "read x", OK).answer(60)).isEmpty();
+        assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(story.strictly(60).finding()).startsWith("client had no successful write");
+        assertThat(story.writes(30, 31, OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.strictly(60).answer()).isEqualTo(Answer.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, ", "20, ", "55, HELD"})
+    void workingReadsDoNotHideWritesThatAreAlwaysRefused(int since, Answer answer) {
+        var story = afterFault().writes(12, since, OK).writes(since, 60, "was refused: read-only");
+        assertThat(story.calls(12, 60, "read x", OK).answer(60))
+                .isEqualTo(Optional.ofNullable(answer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"returned, HELD", "has no answer: closed, VIOLATED"})
+    void anotherHolderDoesNotHideAcquiresThatFail(String outcome, Answer answer) {
+        var story =
+                afterFault()
+                        .writes(12, 13, OK)
+                        .calls(1, 2, "acquire l", OK)
+                        .calls(2, 3, "release l", OK);
+        for (int time = 12; time < 120; time += 2) {
+            story.call("holder", time, time + 0.1, "acquire l", OK);
+            story.call("holder", time + 1, time + 1.1, "release l", OK);
+            story.call("client", time + 1.2, time + 1.3, "acquire l", outcome);
+            if (outcome.equals(OK)) {
+                story.call("client", time + 1.4, time + 1.5, "release l", OK);
+            }
+        }
+        assertThat(story.answer(120)).contains(answer);
+        assertThat(story.strictly(120).answer()).isEqualTo(answer);
+    }
+
+    @Test
+    void byDefaultAnAcquireMayTimeOutWhileTheLockIsHeld() {
+        var story =
+                afterFault()
+                        .call("holder", 1, 2, "acquire l", OK)
+                        .calls(12, 90, "acquire l", ERROR);
+        assertThat(story.answer(90)).isEmpty();
+        assertThat(story.finding(90)).contains("78 calls failed");
+    }
+
+    @Test
+    void aSuccessOnAnyLockShowsThatAClientHasRecovered() {
+        var story = afterFault().writes(12, 13, OK).calls(1, 2, "acquire a", OK);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.calls(20, 21, "acquire b", OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void byDefaultALockMayOutliveItsHolder() {
+        var story =
+                afterFault()
+                        .call("holder", 1, 2, "acquire l", OK)
+                        .at(11, "holder", new ProgramExited(1))
+                        .call("client", 14, "acquire l");
+        assertThat(story.answer(70)).isEmpty();
+        assertThat(story.finding(70)).contains("its lease may not have expired");
+        assertThat(story.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(story.call("holder", 3, 4, "release l", OK).answer(70))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void aClientWithAPortDoesNotSuspendTheCheck() {
+        var late = afterFault().writes(10, 50, ERROR).writes(50, 70, OK);
+        late.at(55, "other", new ProgramStarted(1)).at(55, "other", new PortOpened(80));
+        assertThat(late.answer(70)).contains(Answer.HELD);
+        assertThat(late.call("other", 56, 57, "read x", OK).answer(70)).contains(Answer.VIOLATED);
+        var early =
+                afterFault()
+                        .at(0, "other", new ProgramStarted(1))
+                        .at(0, "other", new PortOpened(80))
+                        .call("other", 1, 2, "read x", OK)
+                        .at(15, "other", new ProgramExited(0))
+                        .writes(12, 20, OK);
+        assertThat(early.answer(70)).contains(Answer.HELD);
+        assertThat(early.writes(20, 70, ERROR).answer(70)).isEmpty();
+        assertThat(early.finding(70)).contains("may have served the others");
+        assertThat(early.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
     }
 
     @ParameterizedTest
@@ -334,18 +469,29 @@ class ProgressJudgeTest {
                         .writes(12, 13, OK)
                         .call("holder", 1, 2, "acquire l", OK)
                         .call("client", 14, "acquire l");
-        assertThat(story.answer(90)).contains(Answer.HELD);
+        assertThat(story.answer(90)).isEmpty();
         assertThat(story.call("holder", 40, 41, "release l", OK).judgement(90).finding())
                 .startsWith("client had no successful call on lock l from 40.000s to 90.000s");
     }
 
     @Test
-    void aTakeMayBlockAndAStandbyMayAlwaysFail() {
-        var story = afterFault().writes(12, 60, OK).call("consumer", 5, "take q");
+    void aBlockedTakeHoldsOnlyIfItsQueueIsEmpty() {
+        var story =
+                afterFault()
+                        .calls(12, 13, "add q a", OK)
+                        .call("consumer", 13, 14, "take q", "returned a")
+                        .call("consumer", 15, "take q");
+        assertThat(story.answer(60)).contains(Answer.HELD);
+        assertThat(story.calls(20, 21, "add q b", OK).answer(60)).isEmpty();
+    }
+
+    @Test
+    void aStandbyThatAlwaysFailsIsNoViolation() {
+        var story = afterFault().writes(12, 60, OK);
         for (int time = 0; time < 60; time++) {
             story.call("standby", time, time + 0.1, "write x 1", ERROR);
         }
-        assertThat(story.answer(60)).contains(Answer.HELD);
+        assertThat(story.answer(60)).isEmpty();
     }
 
     @Test

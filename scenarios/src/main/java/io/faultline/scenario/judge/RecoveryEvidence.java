@@ -1,0 +1,136 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.Operation;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.scenario.judge.CallSeries.Attempt;
+import io.faultline.scenario.judge.CallSeries.Ending;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Decides whether a run shows that its clients have recovered. The absence of a long wait does
+/// not: a client may be stuck between calls, or be refused every time.
+///
+/// @param periods the fault-free periods; not empty if there are series
+/// @param bound the allowed wait
+/// @param suspicious how long a call may be pending when the run ends
+record RecoveryEvidence(
+        Trace trace,
+        Disruptions disruptions,
+        List<Interval> periods,
+        List<CallSeries> series,
+        long bound,
+        long suspicious) {
+
+    /// What the run does not show; empty if every client has recovered.
+    Optional<String> missing() {
+        return withoutSuccess().or(this::withoutOutcome);
+    }
+
+    private Optional<String> withoutSuccess() {
+        // A client may use each lock only once, so a success on any of its locks counts.
+        var groups =
+                series.stream()
+                        .flatMap(it ->
+                                it.attempts().stream()
+                                        .map(attempt -> new SeriesAttempt(it, attempt)))
+                        .collect(
+                                Collectors.groupingBy(
+                                        SeriesAttempt::subject,
+                                        LinkedHashMap::new,
+                                        Collectors.mapping(
+                                                SeriesAttempt::attempt, Collectors.toList())));
+        if (groups.values().stream().noneMatch(this::hasRecovered)) {
+            return Optional.of("no call succeeded after the last fault");
+        }
+        return groups.entrySet().stream()
+                .filter(it -> !hasRecovered(it.getValue()) && !hasFinished(it.getValue()))
+                .map(it -> it.getKey() + " after the last fault, or was only refused later")
+                .findFirst();
+    }
+
+    private record SeriesAttempt(CallSeries series, Attempt attempt) {
+        String subject() {
+            return series.client()
+                    + " had no successful "
+                    + (attempt.call().kind().isOfLocks() ? "call on a lock" : series.noun());
+        }
+    }
+
+    private boolean hasRecovered(List<Attempt> attempts) {
+        var last = periods.getLast();
+        long success =
+                attempts.stream()
+                        .filter(it -> it.ending() == Ending.SUCCEEDED)
+                        .mapToLong(Attempt::to)
+                        .max()
+                        .orElse(-1);
+        return success >= last.from()
+                && attempts.stream()
+                        .filter(it -> it.ending() == Ending.DECLINED && it.to() <= last.to())
+                        .noneMatch(it -> it.to() - success > bound);
+    }
+
+    /// Whether the client completed its work, as opposed to giving up.
+    private boolean hasFinished(List<Attempt> attempts) {
+        var last = attempts.getLast();
+        return last.ending() == Ending.SUCCEEDED && disruptions.hasFinished(last.call().client());
+    }
+
+    private Optional<String> withoutOutcome() {
+        return series.stream()
+                .flatMap(it -> it.attempts().stream())
+                .filter(it -> it.ending() == Ending.UNKNOWN)
+                .map(Attempt::call)
+                .filter(this::mayHang)
+                .map(it -> "%s reported no outcome of '%s'".formatted(it.client(), it))
+                .findFirst();
+    }
+
+    private boolean mayHang(ClientCall call) {
+        long end = periods.getLast().to();
+        var open = new Interval(time(call.begin()), call.end().map(this::time).orElse(end));
+        long longest = periods.stream().mapToLong(open::overlap).max().orElseThrow();
+        boolean isPending = call.end().isEmpty();
+        if (call.kind() == Operation.TAKE) {
+            return isPending && longest > bound && hasBacklog(call.object(), end - bound);
+        }
+        return call.kind() == Operation.ACQUIRE
+                ? isPending && longest > bound
+                : longest > (isPending ? suspicious : bound);
+    }
+
+    /// Whether a queue acknowledged more items before a given time than can have been taken.
+    private boolean hasBacklog(String queue, long until) {
+        var attempts =
+                series.stream()
+                        .flatMap(it -> it.attempts().stream())
+                        .filter(it -> it.call().object().equals(queue))
+                        .toList();
+        long added =
+                attempts.stream()
+                        .filter(it -> it.call().kind() == Operation.ADD)
+                        .filter(it -> it.ending() == Ending.SUCCEEDED && it.to() < until)
+                        .count();
+        return added
+                > attempts.stream()
+                        .map(Attempt::call)
+                        .filter(RecoveryEvidence::mayHaveTaken)
+                        .count();
+    }
+
+    private static boolean mayHaveTaken(ClientCall call) {
+        return call.kind() == Operation.TAKE
+                && (call.status() == Status.OK
+                        ? !call.result().isEmpty()
+                        : call.status() == Status.NO_RESPONSE && call.end().isPresent());
+    }
+
+    private long time(int entry) {
+        return trace.get(entry).time().nanos();
+    }
+}
