@@ -81,6 +81,18 @@ class SystemCallsTest {
     }
 
     @Test
+    void aKillAfterADirectoryOperationPrecedesTheNextFileCall() {
+        var run =
+                run(
+                        Map.of(
+                                "faults",
+                                "[{ after: { file-renamed: { to: /old } }, kill: { nodes: [server]"
+                                        + " } }]"));
+
+        assertThat(calls(run)).last().asString().startsWith("file-renamed");
+    }
+
+    @Test
     void aFaultCanStrikeDuringAnFsync() {
         var run =
                 run(

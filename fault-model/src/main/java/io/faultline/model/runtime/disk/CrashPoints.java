@@ -32,6 +32,9 @@ final class CrashPoints {
 
     private int callsToSkip = NONE;
 
+    /// Whether the next call stalls, because a crash has been aimed at the one before.
+    private boolean isAimed;
+
     CrashPoints(Node host, PlannedCrashes crashes, RandomStream random) {
         this.host = host;
         this.crashes = crashes;
@@ -40,10 +43,20 @@ final class CrashPoints {
 
     void processStarted(long now) {
         started = now;
+        isAimed = false;
+    }
+
+    /// If the call that was just observed has triggered an immediate crash, no further call of the
+    /// same step may complete.
+    void callObserved(long now) {
+        isAimed |= crashes.next(host, now - 1, 1).isPresent();
     }
 
     /// Counts a file call. Once the chosen call is reached, this holds until one [stalls][#stall].
     boolean isDue(long now) {
+        if (isAimed) {
+            return true;
+        }
         long horizon = Math.min(LONGEST, (now - started) / (FRACTION - 1));
         var next = crashes.next(host, now, horizon);
         if (next.isEmpty()) {
@@ -62,7 +75,11 @@ final class CrashPoints {
     }
 
     /// @return the time until which the call stalls
-    long stall() {
+    long stall(long now) {
+        if (isAimed) {
+            isAimed = false;
+            return now;
+        }
         callsToSkip = NONE;
         return crash;
     }

@@ -15,7 +15,8 @@ import java.util.function.UnaryOperator;
 /// Adds a host's fsyncs and directory operations to the trace, if the run asks for them.
 ///
 /// @param names gives the program's name for a real path
-record FileCallObserver(NodeId host, HostDisks disks, UnaryOperator<String> names) {
+record FileCallObserver(
+        NodeId host, HostDisks disks, UnaryOperator<String> names, CrashPoints crashPoints) {
 
     /// @param from null for a new entry
     /// @param to null for a deleted one
@@ -30,6 +31,7 @@ record FileCallObserver(NodeId host, HostDisks disks, UnaryOperator<String> name
         } else {
             Kronos.observe(new FileRenamed(host, names.apply(from), names.apply(to)));
         }
+        crashPoints.callObserved(Kronos.currentTime());
     }
 
     /// Observes the start of an fsync.

@@ -98,7 +98,7 @@ public final class ProgramDisk implements Disk {
         this.first = new InitialFiles(this.root, kept.resolve("first"));
         this.hosts = written(kept.resolve("hosts"), hosts);
         this.chance = Kronos.random("disk/" + guest);
-        this.calls = new FileCallObserver(guest.host().id(), disks, this::name);
+        this.calls = new FileCallObserver(guest.host().id(), disks, this::name, crashPoints);
     }
 
     private static Path written(Path file, String text) {
@@ -253,7 +253,7 @@ public final class ProgramDisk implements Disk {
                     }
                 };
         Kronos.after(
-                crashPoints.stall() - Kronos.currentTime(),
+                crashPoints.stall(Kronos.currentTime()) - Kronos.currentTime(),
                 Turn.TIMER.ofNobody(),
                 () -> post(resume));
     }
