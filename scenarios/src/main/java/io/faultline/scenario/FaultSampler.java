@@ -7,6 +7,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.ConnectionBlackhole;
 import io.faultline.model.fault.ConnectionDelay;
 import io.faultline.model.fault.ConnectionReset;
+import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.Mode;
@@ -75,6 +76,11 @@ public final class FaultSampler {
     /// Whether a fault of this kind takes its victims out of service, whatever they do.
     public static boolean isOutage(String kind) {
         return Swarm.ALWAYS_EFFECTIVE.contains(kind);
+    }
+
+    /// Whether a fault of this kind ends processes without warning.
+    public static boolean isLethal(String kind) {
+        return kind.equals(Kind.name(Kill.class)) || kind.equals(Kind.name(Crash.class));
     }
 
     /// The scenario's own faults in a run with this seed.

@@ -17,6 +17,12 @@ import java.util.function.ToDoubleFunction;
 /// and the triggers at which the fewest faults have been aimed.
 final class Corpus {
 
+    /// Feedback has up to three moments of a trigger; fewer on average mean that it is scarce.
+    private static final double SCARCE = 2.5;
+
+    /// Random times hit a scarce trigger least, so aiming at it gains most.
+    private static final int SCARCE_WEIGHT = 3;
+
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Integer, Integer> runsWithFeature = new HashMap<>(); // never iterated
     private final Map<Trigger, Usage> triggers = new LinkedHashMap<>();
@@ -36,7 +42,13 @@ final class Corpus {
     private static final class Usage {
         private final SortedSet<String> hosts = new TreeSet<>();
         private int runs;
+        private int moments;
         private int aims;
+
+        /// Whether it usually occurs only once or twice in a run.
+        boolean isScarce() {
+            return moments < SCARCE * runs;
+        }
     }
 
     /// A moment of an earlier run, from which a new run takes another course.
@@ -50,7 +62,9 @@ final class Corpus {
             isNew |= runsWithFeature.merge(feature, 1, Integer::sum) == 1;
         }
         for (var moment : feedback.moments()) {
-            triggers.computeIfAbsent(moment.trigger(), _ -> new Usage()).hosts.add(moment.host());
+            var usage = triggers.computeIfAbsent(moment.trigger(), _ -> new Usage());
+            usage.hosts.add(moment.host());
+            usage.moments++;
         }
         feedback.moments().stream()
                 .map(Moment::trigger)
@@ -66,9 +80,16 @@ final class Corpus {
         return List.copyOf(triggers.get(trigger).hosts);
     }
 
+    boolean isScarce(Trigger trigger) {
+        return triggers.get(trigger).isScarce();
+    }
+
     /// Chooses a trigger for a new run. It should be likely to occur there.
     Optional<Trigger> chooseTrigger(Dice dice) {
-        return choose(List.copyOf(triggers.keySet()), usage -> (double) usage.runs / runs, dice);
+        return choose(
+                List.copyOf(triggers.keySet()),
+                (Usage usage) -> (usage.isScarce() ? SCARCE_WEIGHT : 1.0) * usage.runs / runs,
+                dice);
     }
 
     /// Chooses a moment to replay. Its trigger should be rare, since new runs reach the others.

@@ -111,6 +111,8 @@ public final class Guide {
                         .flatMap(Optional::stream)
                         .toList();
         builder.addTimed(slots - triggers.size());
-        triggers.forEach(trigger -> builder.addAimed(trigger, corpus.hosts(trigger)));
+        for (var trigger : triggers) {
+            builder.addAimed(trigger, corpus.hosts(trigger), corpus.isScarce(trigger));
+        }
     }
 }

@@ -71,10 +71,11 @@ final class PlanBuilder {
         this.kinds = enabledKinds();
     }
 
-    /// A random half, because one kind can mask another, but with an outage if any is allowed.
+    /// A random subset, because one kind can mask another, but with an outage if any is allowed.
     private List<String> enabledKinds() {
         var all = sampler.kinds();
-        var enabled = new ArrayList<>(all.stream().filter(_ -> dice.chance(0.5)).toList());
+        double share = dice.uniform(0.1, 0.7);
+        var enabled = new ArrayList<>(all.stream().filter(_ -> dice.chance(share)).toList());
         if (enabled.stream().noneMatch(FaultSampler::isOutage)) {
             enabled.add(dice.any(preferOutages(all)));
         }
@@ -120,7 +121,7 @@ final class PlanBuilder {
         boolean isFirst = strikes.isEmpty();
         var victims = victims(start);
         var fault =
-                fault(victims, isFirst || dice.chance(0.5))
+                fault(victims, isFirst || dice.chance(0.5) ? preferOutages(kinds) : kinds)
                         .map(it -> isFirst || length > 3 * tempo ? it : perhapsAtRole(it));
         if (fault.isEmpty()) {
             return 0;
@@ -205,7 +206,12 @@ final class PlanBuilder {
     /// timed fault, because rare triggers occur while the system reacts to one.
     ///
     /// @param hosts those on which the trigger is known to occur
-    void addAimed(Trigger trigger, List<String> hosts) {
+    /// @param isScarce whether a late window would probably miss it
+    void addAimed(Trigger trigger, List<String> hosts, boolean isScarce) {
+        if (isScarce) {
+            addAimed(trigger, dice.any(hosts), earliest, false);
+            return;
+        }
         if (strikes.isEmpty() || dice.chance(0.3)) {
             addAimed(
                     trigger,
@@ -230,7 +236,7 @@ final class PlanBuilder {
         int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
         var victims = victims(new NodeId(host));
         var delay = mustTakeEffect ? new Constant(0) : delay();
-        fault(victims, mustTakeEffect || dice.chance(0.6))
+        fault(victims, kindsFor(trigger, mustTakeEffect))
                 .map(it ->
                         mustTakeEffect || victims.contains(new NodeId(host))
                                 ? it
@@ -244,6 +250,15 @@ final class PlanBuilder {
                                         Optional.of(span(from, chaos)),
                                         Optional.of(times),
                                         fault)));
+    }
+
+    /// A file operation is fragile mostly if a process dies there, even in a plan without kills.
+    private List<String> kindsFor(Trigger trigger, boolean needsOutage) {
+        var lethal = sampler.kinds().stream().filter(FaultSampler::isLethal).toList();
+        if (trigger.source().isOfFiles() && !lethal.isEmpty() && dice.chance(0.6)) {
+            return lethal;
+        }
+        return needsOutage || dice.chance(0.6) ? preferOutages(kinds) : kinds;
     }
 
     /// The host of the trigger, another one, or occasionally all.
@@ -262,8 +277,7 @@ final class PlanBuilder {
                 : new Uniform(0, Math.round(dice.logUniform(1, LONGEST_DELAY)) * NANOS);
     }
 
-    private Optional<Fault> fault(List<NodeId> victims, boolean isOutage) {
-        var choices = isOutage ? preferOutages(kinds) : kinds;
+    private Optional<Fault> fault(List<NodeId> victims, List<String> choices) {
         for (int i = 0; i < ATTEMPTS; i++) {
             // Some kinds cannot strike all hosts at once.
             var hosts = i < ATTEMPTS / 2 ? victims : victims.subList(0, 1);

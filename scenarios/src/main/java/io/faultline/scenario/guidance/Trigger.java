@@ -50,6 +50,10 @@ public record Trigger(Source source, String detail) {
             return kind;
         }
 
+        boolean isOfFiles() {
+            return "file".equals(field);
+        }
+
         /// Output, files or sockets.
         String group() {
             return field;
