@@ -195,16 +195,16 @@ final class Defects implements Callable<Integer> {
             seeds.add(Figure.median(trials, RANGES, Trial::seeds));
             row(
                     search.defect().name(),
-                    times.getLast().format("%.1f"),
-                    seeds.getLast().format("%.0f"),
+                    times.getLast().format(1),
+                    seeds.getLast().format(0),
                     trials.stream().filter(Trial::found).count() + " of " + trials.size(),
                     trials.stream().mapToInt(Trial::controlFailures).sum(),
                     trials.stream().mapToInt(Trial::otherFailures).sum());
         });
         row(
                 "geometric mean",
-                Figure.geometricMean(times).format("%.1f"),
-                Figure.geometricMean(seeds).format("%.1f"),
+                Figure.geometricMean(times).format(1),
+                Figure.geometricMean(seeds).format(1),
                 "",
                 "",
                 "");

@@ -29,7 +29,7 @@ record Figure(double value, boolean isBound) {
         return new Figure(Math.exp(mean), figures.stream().anyMatch(Figure::isBound));
     }
 
-    String format(String pattern) {
-        return (isBound ? ">" : "") + String.format(Locale.ROOT, pattern, value);
+    String format(int decimals) {
+        return (isBound ? ">" : "") + String.format(Locale.ROOT, "%." + decimals + "f", value);
     }
 }
