@@ -93,7 +93,12 @@ class GuidedSearchTest {
         var file = at("guided/" + group.text("scenario"));
         assertThat(search.out()).contains("run " + file, "guided runs are not independent");
         assertThat(summary.values()).doesNotContainKey("failureProbability");
-        assertThat(summary.fields("guided").list("growth")).isNotEmpty();
+        assertThat(summary.fields("guided").values()).containsOnlyKeys("features", "growth");
+        assertThat(((Fields) summary.fields("guided").list("growth").getFirst()).values())
+                .containsOnlyKeys("runs", "features");
+        var record =
+                Fields.read(Files.readAllLines(folder.resolve("guided/runs.ndjson")).getFirst());
+        assertThat(record.fields("guidance").values()).containsOnlyKeys("settings", "feedback");
         assertThat(folder.resolve("guided/summary.html")).content().contains("Features covered");
         assertThat(Cli.run("run", file, "--out", at("run")).code()).isOne();
         assertThat(json("run/result.json").text("fingerprint"))

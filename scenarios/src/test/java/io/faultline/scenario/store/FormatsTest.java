@@ -100,6 +100,10 @@ class FormatsTest {
         }
         // Only a search of programs has these; BaselineTest checks them.
         documented.stream().filter(row -> row.startsWith("withoutFaults.")).forEach(found::add);
+        // Only a guided search has these; GuidedSearchTest checks them.
+        documented.stream()
+                .filter(row -> row.startsWith("guid") || "groups[].scenario".equals(row))
+                .forEach(found::add);
         assertThat(found).containsExactlyInAnyOrderElementsOf(documented);
     }
 
