@@ -102,7 +102,7 @@ public final class LeftThreads {
 
     /// @param object whose fields are emptied that the class declares; null for static ones
     private static void empty(Class<?> type, Object object) {
-        if (UNSAFE.shouldBeInitialized(type)) {
+        if (object == null && UNSAFE.shouldBeInitialized(type)) {
             return;
         }
         for (var field : fields(type)) {

@@ -11,6 +11,7 @@ import jdk.internal.vm.annotation.Hidden;
 public final class NativeFrames {
 
     private static final int NATIVE_LINE = -2;
+    private static final String PROGRAM_LOADER = "io.faultline.model.runtime.ProgramLoader";
 
     private NativeFrames() {}
 
@@ -86,7 +87,12 @@ public final class NativeFrames {
             return false;
         }
         var frames = StackTraceElement.of(missing.backtrace, missing.depth);
-        var method = frames.length == 0 ? "" : frames[0].methodName;
-        return !method.endsWith("Class") && !method.startsWith("forName");
+        return frames.length == 0 || !isLookup(frames[0].declaringClass, frames[0].methodName);
+    }
+
+    /// A method of the program does not count, whatever its name.
+    private static boolean isLookup(String type, String method) {
+        return (type.startsWith("java.") || type.startsWith("jdk.") || PROGRAM_LOADER.equals(type))
+                && (method.endsWith("Class") || method.startsWith("forName"));
     }
 }

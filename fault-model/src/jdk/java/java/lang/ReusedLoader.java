@@ -99,6 +99,7 @@ public final class ReusedLoader {
         if (!earlier.isDormant || !Arrays.equals(earlier.file.bytes(), file.bytes())) {
             throw diverged(file.name());
         }
+        reuse.defines(file.name(), true);
         earlier.isDormant = false;
         return earlier.type;
     }
@@ -109,6 +110,7 @@ public final class ReusedLoader {
             new GuardedClass(type, file, this, true);
             return;
         }
+        reuse.defines(file.name(), false);
         var listed = reuse.onClassPath(file.name()).orElse(null);
         if (listed != null && !Arrays.equals(listed, original)) {
             reuse.retire(); // The program has replaced a class of its class path.

@@ -41,6 +41,11 @@ public interface ClassReuse {
     /// Returns the class file that the loader would define for a name.
     Optional<byte[]> onClassPath(String name);
 
+    /// The process defines a class in the loader, where an earlier one may have missed it.
+    ///
+    /// @param isAgain whether an earlier process has defined the same class
+    void defines(String name, boolean isAgain);
+
     /// The process is unaffected, but has left state in its loader that cannot be reset.
     void retire();
 

@@ -26,6 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.jar.Manifest;
@@ -36,6 +39,15 @@ import java.util.stream.Stream;
 ///
 /// The real files are read outside of the program, which need not know where they are.
 final class ClassCache {
+
+    private static final String GUARDED = " guarded";
+
+    /// The runs after which a class path that none of them has used is forgotten.
+    private static final int IDLE_RUNS = 32;
+
+    /// The limit on [#others] and [#guarded] together, because a program may generate different
+    /// classes in every run. Further classes are transformed each time.
+    private static final long MAX_BYTES_BY_CONTENT = 256L << 20;
 
     private static final Map<String, ClassCache> ALL = new ConcurrentHashMap<>();
 
@@ -60,6 +72,8 @@ final class ClassCache {
     /// Classes for reused loaders, by their bytes without guards.
     private final Map<ByteBuffer, Optional<GuardedFile>> guarded = new ConcurrentHashMap<>();
 
+    private final AtomicLong bytesByContent = new AtomicLong();
+    private final AtomicInteger idleRuns = new AtomicInteger();
     private final String key;
 
     /// Opened for the first guarded class, which a single run never needs.
@@ -117,13 +131,45 @@ final class ClassCache {
             AssertionRules assertions,
             boolean keepsOriginals,
             UnaryOperator<URL> seen) {
-        return ALL.compute(
-                Arrays.toString(places) + kind + assertions + keepsOriginals,
-                (key, known) ->
-                        known != null && known.jars.stream().allMatch(FileVersion::isCurrent)
-                                ? known
-                                : new ClassCache(
-                                        places, key, redirect, assertions, keepsOriginals, seen));
+        var cache =
+                ALL.compute(
+                        Arrays.toString(places) + kind + assertions + keepsOriginals,
+                        (key, known) ->
+                                known != null
+                                                && known.jars.stream()
+                                                        .allMatch(FileVersion::isCurrent)
+                                        ? known
+                                        : new ClassCache(
+                                                places,
+                                                key,
+                                                redirect,
+                                                assertions,
+                                                keepsOriginals,
+                                                seen));
+        cache.idleRuns.set(0);
+        return cache;
+    }
+
+    /// Counts a run, and forgets the class paths that are no longer used. All programs must have
+    /// ended.
+    static void evictIdle() {
+        for (var cache : ALL.values()) {
+            if (cache.idleRuns.getAndIncrement() >= IDLE_RUNS) {
+                ALL.remove(cache.key);
+                cache.close();
+            }
+        }
+    }
+
+    /// Otherwise the JVM's cleaner would close the jars while a program is running.
+    private void close() {
+        TransformedClasses.forget(key);
+        TransformedClasses.forget(key + GUARDED);
+        try {
+            files.close();
+        } catch (IOException _) {
+            // The jars were only read.
+        }
     }
 
     /// The calling program stands still meanwhile, and none of this is a part of it.
@@ -210,17 +256,30 @@ final class ClassCache {
 
     /// Changes a class that the program has got elsewhere.
     byte[] changed(byte[] type) {
-        return outside(() -> others.computeIfAbsent(ByteBuffer.wrap(type), _ -> change(type)));
+        return outside(() -> byContent(others, type, this::change));
     }
 
     /// Adds [InitialisationGuards] to a class that is ready to be defined.
     Optional<GuardedFile> guarded(byte[] type) {
-        return outside(() -> guarded.computeIfAbsent(ByteBuffer.wrap(type), _ -> guard(type)));
+        return outside(() -> byContent(guarded, type, this::guard));
+    }
+
+    private <T> T byContent(Map<ByteBuffer, T> results, byte[] type, Function<byte[], T> step) {
+        var content = ByteBuffer.wrap(type);
+        var result = results.get(content);
+        if (result == null) {
+            result = step.apply(type);
+            // A result is about as large as its class.
+            if (bytesByContent.addAndGet(2L * type.length) <= MAX_BYTES_BY_CONTENT) {
+                results.put(content, result);
+            }
+        }
+        return result;
     }
 
     private Optional<GuardedFile> guard(byte[] type) {
         if (storedGuards == null) {
-            storedGuards = TransformedClasses.of(key + " guarded");
+            storedGuards = TransformedClasses.of(key + GUARDED);
         }
         return InitialisationGuards.addTo(type, storedGuards::get);
     }

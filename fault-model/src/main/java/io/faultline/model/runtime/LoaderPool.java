@@ -7,6 +7,7 @@ import io.faultline.jdk.Platform;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -44,30 +45,39 @@ public final class LoaderPool {
     ///
     /// @param simulation is called again if its first result is invalid
     /// @param hasStopped whether a result means that no thread of a program is running
+    /// @return nothing if an invalid attempt may still be running. The run must then be repeated in
+    ///   another JVM
     @SuppressWarnings("PMD.UnusedAssignment") // The simulation reads `isOpen`.
-    public static <T> T run(Supplier<T> simulation, Predicate<T> hasStopped) {
+    public static <T> Optional<T> run(Supplier<T> simulation, Predicate<T> hasStopped) {
         run++;
         isInvalid = false;
         isOpen = !Boolean.getBoolean(GuestJvm.DEBUG_PROPERTY);
         T result;
         try {
             result = simulation.get();
+        } catch (RuntimeException | Error e) {
+            if (isInvalid) {
+                return Optional.empty();
+            }
+            throw e;
         } finally {
             isOpen = false;
-            if (isInvalid) {
-                endProcesses();
-            }
         }
         if (isInvalid) {
+            if (!hasStopped.test(result)) {
+                return Optional.empty();
+            }
+            endProcesses();
             repetitions++;
             result = simulation.get();
         }
         if (hasStopped.test(result)) {
             endProcesses();
+            ClassCache.evictIdle();
         } else {
             SLOTS.clear();
         }
-        return result;
+        return Optional.of(result);
     }
 
     private static void endProcesses() {

@@ -4,11 +4,16 @@ import io.faultline.jdk.ClassReuse;
 import io.faultline.jdk.GuestJvm;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What processes have done with one [ProgramLoader], as far as it decides about its reuse.
 final class LoaderUse implements ClassReuse {
+
+    /// Missing names accumulate if each process asks for new ones.
+    private static final int MOST_MISSES = 10_000;
 
     private final LoaderSlot slot;
     private final ClassCache classes;
@@ -16,6 +21,13 @@ final class LoaderUse implements ClassReuse {
 
     /// The loaded classes that are files of their own, which a build may replace.
     private final List<FileVersion> files = new ArrayList<>();
+
+    /// How often the running process has asked for each class that the loader lacks.
+    private final Map<String, Integer> misses = new HashMap<>();
+
+    /// The highest such count of any earlier process. The JVM remembers a failed resolution (JVMS
+    /// 5.4.3), even if the class appears later.
+    private final Map<String, Integer> earlierMisses = new HashMap<>();
 
     /// Null once the loader has been reset.
     private GuestJvm process;
@@ -38,8 +50,14 @@ final class LoaderUse implements ClassReuse {
         return process != null && !process.isOver();
     }
 
-    /// The loader is about to define a class of the class path.
-    void loads(ClassCache.Changed type) {
+    /// The loader has searched its class path.
+    ///
+    /// @param type the class that it is about to define; null if there is none
+    void looksUp(String name, ClassCache.Changed type) {
+        if (type == null) {
+            misses.put(name, misses.getOrDefault(name, 0) + 1);
+            return;
+        }
         ownClasses++;
         type.file().ifPresent(files::add);
     }
@@ -50,7 +68,8 @@ final class LoaderUse implements ClassReuse {
     }
 
     boolean isCurrent() {
-        return files.stream().allMatch(FileVersion::isCurrent);
+        return files.stream().allMatch(FileVersion::isCurrent)
+                && earlierMisses.keySet().stream().allMatch(name -> classes.find(name) == null);
     }
 
     /// Ends the process, and returns whether the loader is ready for another one.
@@ -65,7 +84,19 @@ final class LoaderUse implements ClassReuse {
             return false;
         }
         otherClasses = 0;
-        return isGuarded && !isRetired && ended.resetLoader();
+        misses.forEach((name, count) -> earlierMisses.merge(name, count, Math::max));
+        misses.clear();
+        return isGuarded && !isRetired && earlierMisses.size() < MOST_MISSES && ended.resetLoader();
+    }
+
+    /// Code generators ask for a class before they define it, so that much is expected again. A
+    /// remembered failure does not reach the loader, and shows as a lower count.
+    @Override
+    public void defines(String name, boolean isAgain) {
+        int expected = isAgain ? misses.getOrDefault(name, 0) : 0;
+        if (earlierMisses.getOrDefault(name, 0) > expected) {
+            invalidateRun();
+        }
     }
 
     @Override

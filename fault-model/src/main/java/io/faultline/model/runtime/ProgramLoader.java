@@ -170,8 +170,8 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
 
     private ClassCache.Changed find(String name) {
         var type = known.find(name);
-        if (type != null && use != null) {
-            use.loads(type);
+        if (use != null) {
+            use.looksUp(name, type);
         }
         return type;
     }

@@ -40,11 +40,15 @@ public final class TransformedClasses {
     /// How much a file may hold of classes that its last writer did not use.
     private static final long MAX_UNUSED_BYTES = 32L << 20;
 
+    /// How much one JVM may add. Generated classes that differ in every run would fill the heap.
+    private static final long MAX_USED_BYTES = 96L << 20;
+
     private static final Map<String, TransformedClasses> OPEN = new HashMap<>();
 
     private final File file;
     private final Map<Long, byte[]> unused = new HashMap<>();
     private final Map<Long, byte[]> used = new HashMap<>();
+    private long usedBytes;
     private int unsaved;
 
     /// @param file null to store nothing
@@ -74,6 +78,11 @@ public final class TransformedClasses {
         return known;
     }
 
+    /// Frees the memory of a variant, and keeps its file.
+    static synchronized void forget(String variant) {
+        OPEN.remove(variant);
+    }
+
     /// Stores what this JVM has transformed. No program may be running.
     public static synchronized void saveAll() {
         OPEN.values().forEach(TransformedClasses::save);
@@ -85,12 +94,19 @@ public final class TransformedClasses {
             return transformation.apply(original);
         }
         Long key = checksum(original);
-        var result = used.containsKey(key) ? used.get(key) : unused.remove(key);
+        if (used.containsKey(key)) {
+            return used.get(key);
+        }
+        if (usedBytes >= MAX_USED_BYTES) {
+            return unused.containsKey(key) ? unused.get(key) : transformation.apply(original);
+        }
+        var result = unused.remove(key);
         if (result == null) {
             result = transformation.apply(original);
             unsaved++;
         }
         used.put(key, result);
+        usedBytes += result.length;
         return result;
     }
 

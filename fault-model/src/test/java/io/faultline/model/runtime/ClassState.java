@@ -8,8 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.function.Supplier;
 /// A program that prints what it can observe of the state of its classes. Its argument selects the
 /// part that runs.
 final class ClassState {
+
+    static final int PAYLOAD_BYTES = 16 << 20;
 
     private static final String GENERATED = ClassState.class.getPackageName() + ".Generated";
     private static final List<String> INITIALISED = new ArrayList<>();
@@ -38,6 +42,8 @@ final class ClassState {
             case "reflection" -> reflection();
             case "caches" -> caches();
             case "generate" -> generate(args[1]);
+            case "resolve" -> resolve(args[1], args[2].split(" "));
+            case "deadlock" -> deadlock();
             case "lock" -> holdLock();
             case "block" -> block();
             case "fail" -> failTwice();
@@ -249,6 +255,68 @@ final class ClassState {
         System.out.println(counter.getName() + ": " + counter.getInt(null));
         attempt(() -> Class.forName(GENERATED).getSimpleName());
         attempt(() -> MethodHandles.lookup().defineClass(bytes));
+    }
+
+    static byte[] emptyClass(String name) {
+        return ClassFile.of().build(ClassDesc.of(name), _ -> {});
+    }
+
+    /// A class whose only method resolves another class.
+    private static byte[] referenceTo(String name) {
+        return ClassFile.of()
+                .build(
+                        ClassDesc.of(GENERATED),
+                        to ->
+                                to.withMethodBody(
+                                        "checkClass",
+                                        MethodTypeDesc.of(ConstantDescs.CD_Class),
+                                        Modifier.PUBLIC | Modifier.STATIC,
+                                        code -> code.ldc(ClassDesc.of(name)).areturn()));
+    }
+
+    /// Uses or defines a class that the class path may lack.
+    private static void resolve(String name, String... steps) throws ReflectiveOperationException {
+        var lookup = MethodHandles.lookup();
+        var reference = lookup.defineClass(referenceTo(name)).getMethod("checkClass");
+        for (var step : steps) {
+            switch (step) {
+                case "define" -> lookup.defineClass(emptyClass(name));
+                case "use" -> attempt(() -> reference.invoke(null));
+                case "trace" -> printFailure(() -> reference.invoke(null));
+                case "forName" -> printFailure(() -> Class.forName(name));
+                default -> throw new IllegalArgumentException(step);
+            }
+        }
+    }
+
+    private static void printFailure(Callable<?> action) {
+        try {
+            action.call();
+        } catch (Exception e) {
+            (e instanceof InvocationTargetException ? e.getCause() : e).printStackTrace(System.out);
+        }
+    }
+
+    static class Blocked extends Thread {
+        private final byte[] payload = new byte[PAYLOAD_BYTES];
+
+        @Override
+        public void run() {
+            synchronized (payload) {
+                System.out.println("entered");
+            }
+        }
+    }
+
+    /// Leaves a thread that waits for a monitor forever.
+    private static void deadlock() throws InterruptedException {
+        var thread = new Blocked();
+        synchronized (thread.payload) {
+            thread.start();
+            Thread.sleep(10);
+            System.out.println(thread.getState());
+            Thread.sleep(100_000);
+        }
     }
 
     private static synchronized void holdLock() throws InterruptedException {

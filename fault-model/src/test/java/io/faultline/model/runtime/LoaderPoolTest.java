@@ -2,16 +2,21 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.jdk.GuestJvm;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.runtime.launch.ProcessLaunch;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,13 +26,16 @@ class LoaderPoolTest {
 
     private static final NodeId NODE = new NodeId("n1");
     private static final int SEEDS = 4;
+    private static final String MISSING = "io.faultline.model.runtime.Missing";
+
+    @TempDir static Path moreClasses;
 
     private int reuses;
     private int repetitions;
 
     @BeforeEach
     void forgetEarlierPrograms() {
-        LoaderPool.run(() -> null, _ -> false);
+        LoaderPool.run(() -> "", _ -> false);
         reuses = LoaderPool.reuses();
         repetitions = LoaderPool.repetitions();
     }
@@ -37,7 +45,7 @@ class LoaderPoolTest {
         var program =
                 new ProcessSpec(
                         NODE,
-                        List.of(Path.of("target/test-classes")),
+                        List.of(Path.of("target/test-classes"), moreClasses),
                         ClassState.class.getName(),
                         List.of(arguments));
         return new TestRun(Settings.of(2), seed, program.named("it"))
@@ -50,7 +58,7 @@ class LoaderPoolTest {
     }
 
     private static List<String> pooled(long seed, String... arguments) {
-        var lines = LoaderPool.run(() -> output(seed, arguments), _ -> true);
+        var lines = LoaderPool.run(() -> output(seed, arguments), _ -> true).orElseThrow();
         assertThat(lines).isEqualTo(output(seed, arguments));
         assertThat(lines)
                 .filteredOn(it -> it.startsWith("starts"))
@@ -122,6 +130,77 @@ class LoaderPoolTest {
         assertThat(lastOfSeeds("fail"))
                 .endsWith("ExceptionInInitializerError", "NoClassDefFoundError");
         assertThat(LoaderPool.repetitions()).isGreaterThan(repetitions);
+    }
+
+    @Test
+    void anInvalidAttemptThatHasNotStoppedIsNeitherReturnedNorRepeated() {
+        pooled(1, "fail");
+        var result = LoaderPool.run(() -> output(2, "fail"), _ -> false);
+        GuestJvm.endAll();
+
+        assertThat(result).isEmpty();
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+    }
+
+    @Test
+    void aProcessCanDefineAClassThatAnEarlierOneHasMissed() {
+        assertThat(lastOfSeeds("resolve", MISSING, "use")).endsWith("InvocationTargetException");
+        assertAllLaterProcessesReusedTheLoader();
+        assertThat(pooled(1, "resolve", MISSING, "define use")).endsWith("class " + MISSING);
+    }
+
+    @Test
+    void aProcessCanDefineAClassThatAnEarlierOneHasDefinedTooLate() {
+        lastOfSeeds("resolve", MISSING, "use define");
+        assertThat(pooled(1, "resolve", MISSING, "define use")).endsWith("class " + MISSING);
+    }
+
+    @Test
+    void aProcessFindsAClassFileThatWasAddedAfterAnEarlierOneMissedIt() throws IOException {
+        assertThat(lastOfSeeds("resolve", "Added", "use")).endsWith("InvocationTargetException");
+        Files.write(moreClasses.resolve("Added.class"), ClassState.emptyClass("Added"));
+        assertThat(pooled(1, "resolve", "Added", "use")).endsWith("class Added");
+    }
+
+    @Test
+    void aRunIsRepeatedIfItPrintsAFailureThatTheJvmHasRemembered() {
+        lastOfSeeds("resolve", MISSING, "forName");
+        assertAllLaterProcessesReusedTheLoader();
+        assertThat(pooled(1, "resolve", MISSING, "trace")).anyMatch(it -> it.contains("findClass"));
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions + 1);
+    }
+
+    @Test
+    void aThreadThatStaysBlockedDoesNotKeepItsFieldsInMemory() {
+        LoaderPool.run(() -> output(1, "deadlock"), _ -> true);
+        long before = usedHeap();
+        var lines = LoaderPool.run(() -> output(2, "deadlock"), _ -> true).orElseThrow();
+
+        assertThat(lines).endsWith("BLOCKED");
+        assertThat(LoaderPool.reuses()).isEqualTo(reuses + 1);
+        assertThat(usedHeap() - before).isLessThan(ClassState.PAYLOAD_BYTES);
+    }
+
+    @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // Only reachable objects count.
+    private static long usedHeap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    @Test
+    void anUnusedClassPathIsEvictedAndReadAgain() {
+        var spec = new ProcessSpec(NODE, List.of(moreClasses), "Main", List.of());
+        var launch = new ProcessLaunch(spec.launch(), NODE.name(), null);
+        var cache = new ProgramLoader(spec, launch).classes();
+        for (int i = 0; i < 100; i++) {
+            LoaderPool.run(() -> "", _ -> true);
+            assertThat(new ProgramLoader(spec, launch).classes()).isSameAs(cache);
+        }
+        for (int i = 0; i < 100; i++) {
+            LoaderPool.run(() -> "", _ -> true);
+        }
+        assertThat(new ProgramLoader(spec, launch).classes()).isNotSameAs(cache);
+        assertThat(lastOfSeeds("generate", "count")).contains("count: 1");
     }
 
     @Test

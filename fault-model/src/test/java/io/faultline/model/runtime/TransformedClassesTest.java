@@ -74,6 +74,18 @@ class TransformedClassesTest {
     }
 
     @Test
+    void resultsBeyondTheLimitAreNotKept() {
+        var stored = new TransformedClasses(directory.resolve("classes").toFile());
+        var megabyte = new byte[1 << 20];
+        for (int i = 0; i < 200; i++) {
+            stored.get(new byte[] {(byte) i}, _ -> megabyte);
+        }
+
+        assertThat(stored.get(new byte[] {0}, _ -> new byte[0]).length).isEqualTo(megabyte.length);
+        assertThat(stored.get(new byte[] {(byte) 199}, _ -> new byte[0]).length).isZero();
+    }
+
+    @Test
     void theLeastRecentlyUsedFileIsEvicted() throws IOException {
         var names = List.of("oldest", "older", "old");
         for (var name : names) {

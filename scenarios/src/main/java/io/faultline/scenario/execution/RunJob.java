@@ -16,6 +16,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.worker.Job;
 import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SpoiledJvmException;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +70,9 @@ record RunJob(
     }
 
     private SimulationOutput run(Consumer<Running> watcher, Stops stops) {
-        var remains = LoaderPool.run(() -> simulate(watcher, stops), RunJob::hasStopped);
+        var remains =
+                LoaderPool.run(() -> simulate(watcher, stops), RunJob::hasStopped)
+                        .orElseThrow(SpoiledJvmException::new);
         if (hasStopped(remains)) {
             TransformedClasses.saveAll();
         }

@@ -18,6 +18,9 @@ final class JobMain {
     private final SynchronousQueue<Job<?>> jobs = new SynchronousQueue<>();
     private volatile Running running;
 
+    /// Applies to the whole job, which may repeat its simulation.
+    private volatile boolean isInterrupted;
+
     /// What the other side may say during a job.
     enum Interrupt {
         NOW
@@ -86,6 +89,9 @@ final class JobMain {
 
     private void watch(Running simulation) {
         running = simulation;
+        if (isInterrupted) {
+            simulation.interrupt();
+        }
         sayHowFar();
     }
 
@@ -95,9 +101,13 @@ final class JobMain {
             while (true) {
                 var said = in.readObject();
                 if (said instanceof Job<?> job) {
+                    isInterrupted = false;
                     jobs.put(job);
-                } else if (running instanceof Running simulation) {
-                    simulation.interrupt();
+                } else if (running != null) {
+                    isInterrupted = true;
+                    if (running instanceof Running simulation) {
+                        simulation.interrupt();
+                    }
                 }
             }
         } catch (IOException | ClassNotFoundException | InterruptedException e) {

@@ -236,6 +236,7 @@ final class Wire {
     static RuntimeException sendable(Throwable thrown) {
         return switch (thrown) {
             case UnsupportedInSimulation refusal -> refusal;
+            case SpoiledJvmException spoiled -> spoiled;
             case UncheckedIOException failed
                     when failed.getCause() instanceof FileSystemException it ->
                     new UncheckedIOException(

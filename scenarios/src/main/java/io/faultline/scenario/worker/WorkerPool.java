@@ -48,6 +48,10 @@ public final class WorkerPool {
                 if (isNew || !isShort.test(value)) {
                     return value;
                 }
+            } catch (SpoiledJvmException spoiled) {
+                if (isNew) {
+                    throw spoiled;
+                }
             } catch (LostJvmException lost) {
                 if (!lost.wasKilled() || attempt >= ATTEMPTS) {
                     throw lost;

@@ -63,6 +63,46 @@ class WorkerPoolTest {
         }
     }
 
+    /// Can finish only as the first job of a JVM.
+    private record Demanding() implements Job<Integer> {
+
+        @Override
+        public Integer run(Consumer<Running> watcher) {
+            if (Counting.done > 0) {
+                throw new SpoiledJvmException();
+            }
+            return new Counting().run(watcher);
+        }
+    }
+
+    /// Starts a second simulation after the first was interrupted, and says whether that one is
+    /// too.
+    private record Repeating() implements Job<Boolean> {
+
+        @Override
+        public Boolean run(Consumer<Running> watcher) {
+            var first = new Interruptible(new CompletableFuture<>());
+            watcher.accept(first);
+            first.interrupted().join();
+            var second = new Interruptible(new CompletableFuture<>());
+            watcher.accept(second);
+            return second.interrupted().isDone();
+        }
+    }
+
+    private record Interruptible(CompletableFuture<Boolean> interrupted) implements Running {
+
+        @Override
+        public Progress progress() {
+            return new Begun().progress();
+        }
+
+        @Override
+        public void interrupt() {
+            interrupted.complete(true);
+        }
+    }
+
     private record Begun() implements Running {
 
         @Override
@@ -100,6 +140,26 @@ class WorkerPoolTest {
         var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
         assertThatThrownBy(() -> jvms.run(new Endless(), Running::interrupt, _ -> true, _ -> false))
                 .isInstanceOf(AbandonedJobException.class);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aJobThatFindsItsJvmSpoiledIsRepeatedInAnother() {
+        var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        count(jvms, false);
+        int done = jvms.run(new Demanding(), _ -> {}, _ -> true, _ -> false);
+        assertThat(done).isEqualTo(1);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void anInterruptAppliesToTheRepetitionOfASimulation() {
+        var jvms = new WorkerPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        boolean isInterrupted =
+                jvms.run(new Repeating(), Running::interrupt, _ -> true, _ -> false);
+        assertThat(isInterrupted).isTrue();
     }
 
     private static int count(WorkerPool jvms, boolean isShort) {
