@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Programs as they are, each on a machine that is called like it.
@@ -406,9 +407,14 @@ public record Programs(
     /// such as a test.
     private static String ofCaller() {
         var places = OwnCode.places();
-        return places.isEmpty()
-                ? ClassPath.inFull(System.getProperty("java.class.path"), Path.of(""))
-                : String.join(File.pathSeparator, places);
+        if (!places.isEmpty()) {
+            return String.join(File.pathSeparator, places);
+        }
+        // The JVM ignores missing entries, such as the conf directory of a Spark executor.
+        var entries = ClassPath.inFull(System.getProperty("java.class.path"), Path.of(""));
+        return Stream.of(entries.split(File.pathSeparator))
+                .filter(entry -> entry.endsWith("*") || new File(entry).exists())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /// The same as a JVM starts them: with the jars of their libraries, and sources compiled.

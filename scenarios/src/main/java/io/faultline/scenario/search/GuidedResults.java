@@ -73,7 +73,7 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
     String sentence(long runs) {
         long all = features(runs);
         if (all == 0) {
-            return "none: the programs printed nothing, and used no files or connections";
+            return "none: no completed run had a log line, file operation or connection";
         }
         long recent = Math.ceilDiv(runs, 4);
         return "%s; the last %s added %s"
