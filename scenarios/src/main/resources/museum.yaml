@@ -616,6 +616,34 @@ defects:
     helped: |
       No release has a fix. As a control, the servers are killed at the same times without losing power.
     settings: { swarm.kinds: "[kill]" }
+  zookeeper-2354:
+    title: "ZooKeeper 3.9.6: a server that is killed while it rejoins cannot restart"
+    system: Apache ZooKeeper, three servers
+    release: 3.9.6
+    date: October 2019 or earlier
+    sources:
+      - https://github.com/apache/zookeeper/pull/1109
+    told: |
+      A joining server stores the leader's snapshot or transactions (`Learner.java:760`, `804`) before the new epoch (`813`).
+      Killed in between, it refuses to start: *The current epoch, 1, is older than the last zxid*. This also happens on an
+      ordinary JVM. The report concerns snapshots; transactions have been affected since 3.9.2.
+    scenario: zookeeper/stale-epoch.yaml
+    verdict: eventually programs-up
+    seed: 1
+    faults: |
+      - during: 0s..4s
+        kill: { nodes: [zk3] }
+      - after: { fsync-started: { node: zk3, file: /log\.2/ } }
+        for: 1s
+        times: 1
+        kill: { nodes: [zk3] }
+    explained: |
+      5.000s  fault 0 begins: kill of zk3
+      9.001s  fault 1 begins: kill of zk3
+      └─ 25.000s  eventually programs-up  (also requires fault 0)
+    rare: The kill must precede the write to `currentEpoch.tmp`.
+    helped: Only the 3.4 branch has a fix. The control kills the server one fsync later.
+    settings: { "faults[1].after.fsync-started.file": /currentEpoch/ }
   jgroups-raft-after-merge:
     title: "jgroups-raft 1.1.4: no leader after a one-way partition"
     system: jgroups-raft, three members

@@ -72,6 +72,22 @@ class KnownDefectsTest {
         assertThat(violated(defect, source, defect.settings())).isEmpty();
     }
 
+    /// The log of the restart shows the cause, and that the control's kill was a near miss.
+    @ParameterizedTest
+    @CsvSource({
+        "/log\\.2/, 3, is older than the last zxid",
+        "/currentEpoch/, 0, currentEpoch.tmp found. Setting current epoch to 2"
+    })
+    @Tag("slow")
+    @Tag("defects")
+    void aKilledZooKeeperRestartsOnlyIfItHasWrittenTheNewEpoch(String file, int code, String line) {
+        var scenario = ROOT.resolve(Museum.open().defects().get("zookeeper-2354").file());
+        var setting = "faults[1].after.fsync-started.file=" + file;
+        var result = Cli.run("run", scenario.toString(), "--set", setting, "--out", out.toString());
+        assertThat(result.code()).isEqualTo(code);
+        assertThat(out.resolve("hosts/zk3/start-3.stderr")).content().contains(line);
+    }
+
     static Collection<Defect> defects() {
         return Museum.open().defects().values();
     }
