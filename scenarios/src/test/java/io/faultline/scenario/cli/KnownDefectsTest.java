@@ -63,8 +63,6 @@ class KnownDefectsTest {
 
     /// The defect that is quickest to reproduce.
     @Test
-    @Tag("slow")
-    @Tag("defects")
     void aPowerFailureDuringTheFirstSnapshotStopsZooKeeperAndAKillDoesNot() {
         var defect = Museum.open().defects().get("zookeeper-first-snapshot");
         var source = Source.of(ROOT.resolve(defect.file()));
