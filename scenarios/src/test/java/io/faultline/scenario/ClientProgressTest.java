@@ -134,6 +134,13 @@ class ClientProgressTest {
     }
 
     @Test
+    void withoutABoundADeclaredClientIsJudgedByItsFinalReads() {
+        assertThat(run("stale-lock", DECLARED, Map.of()).mustHold().summary())
+                .contains("reads make progress", "set expect.progress to check writes too")
+                .doesNotContain("clients make progress");
+    }
+
+    @Test
     void tcpBackoffAfterALongPartitionIsNoViolation() {
         var run =
                 run(

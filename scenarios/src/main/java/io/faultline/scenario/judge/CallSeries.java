@@ -21,6 +21,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// The reads, the writes or the calls on one lock of a client. Each series must make progress by
@@ -36,6 +37,8 @@ record CallSeries(
         List<Attempt> attempts,
         List<Interval> held,
         List<Interval> orphaned) {
+
+    static final String READ = "read";
 
     /// Reasons for a refusal that mean that the service is unavailable.
     private static final Pattern UNAVAILABLE =
@@ -90,6 +93,33 @@ record CallSeries(
         return List.copyOf(series.values());
     }
 
+    /// Regroups series by what shows that a client has recovered. A client may use each lock only
+    /// once, so its locks form one series.
+    ///
+    /// @param isFinalRead whether a call only reads the final state, even if it is a transaction
+    static List<CallSeries> byKind(List<CallSeries> series, Predicate<Attempt> isFinalRead) {
+        var groups = new LinkedHashMap<List<String>, CallSeries>();
+        for (var calls : series) {
+            for (var attempt : calls.attempts) {
+                var kind = isOfLock(attempt.call) ? "call on a lock" : calls.noun;
+                var noun = isFinalRead.test(attempt) ? READ : kind;
+                groups.computeIfAbsent(
+                                List.of(calls.client, noun),
+                                _ ->
+                                        new CallSeries(
+                                                calls.client,
+                                                noun,
+                                                new ArrayList<>(),
+                                                List.of(),
+                                                List.of()))
+                        .attempts
+                        .add(attempt);
+            }
+        }
+        groups.values().forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::from)));
+        return List.copyOf(groups.values());
+    }
+
     private static List<String> key(ClientCall call) {
         return List.of(call.client(), noun(call));
     }
@@ -100,7 +130,7 @@ record CallSeries(
 
     private static String noun(ClientCall call) {
         return switch (call.kind()) {
-            case READ, CONTAINS, LIST, SCAN, BALANCES -> "read";
+            case READ, CONTAINS, LIST, SCAN, BALANCES -> READ;
             case WRITE, SWAP, ADD, REMOVE, APPEND, TRANSFER, TRANSACTION -> "write";
             case TAKE -> "take";
             case ACQUIRE, RELEASE -> "call on lock " + call.object();

@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.scenario.judge.CallSeries.Attempt;
 import io.faultline.scenario.judge.CallSeries.Ending;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,9 @@ record ClientStall(
         List<Attempt> failed,
         Attempt longest,
         Ending ending) {
+
+    /// A shorter wait at the end of a run says nothing.
+    static final long NOTICEABLE = Duration.ofSeconds(1).toNanos();
 
     /// The waits of a series, in order of time.
     ///

@@ -16,6 +16,7 @@ import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.judge.CallSeries.Attempt;
 import io.faultline.scenario.judge.CallSeries.Ending;
+import io.faultline.scenario.judge.SilentClients.Lull;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,15 +36,16 @@ import java.util.stream.Collectors;
 public final class ProgressJudge {
 
     static final String NAME = "clients make progress";
+    private static final String READS = "reads make progress";
 
     /// A pause between failed calls counts for at most this part of the bound, and a wait that long
     /// which never ends is reported.
     private static final int FRACTION = 3;
 
-    private static final long NOTICEABLE = Duration.ofSeconds(1).toNanos();
     private static final int QUOTED = 160;
     private static final int LISTED = 3;
 
+    private final Scenario scenario;
     private final Trace trace;
     private final long end;
     private final Optional<Long> configured;
@@ -51,11 +53,12 @@ public final class ProgressJudge {
     private final Set<String> declared;
     private final Disruptions disruptions;
     private final List<Interval> periods;
-    private final List<CallSeries> series;
+    private final List<CallSeries> kinds;
     private final DefaultProgressBound byDefault;
     private final List<ClientStall> stalls = new ArrayList<>();
 
     private ProgressJudge(Scenario scenario, Trace trace, long end) {
+        this.scenario = scenario;
         this.trace = trace;
         this.end = end;
         configured =
@@ -66,7 +69,15 @@ public final class ProgressJudge {
         var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
         disruptions = new Disruptions(scenario.programs().orElseThrow(), clients, trace, end);
         periods = disruptions.faultFree();
-        series = periods.isEmpty() ? List.of() : CallSeries.in(trace, all, declared, end);
+        var series =
+                periods.isEmpty()
+                        ? List.<CallSeries>of()
+                        : CallSeries.in(trace, all, declared, end);
+        var phases = scenario.phases();
+        long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
+        kinds =
+                CallSeries.byKind(
+                        series, it -> declared.contains(it.call().client()) && it.from() >= verify);
         byDefault = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
         for (var calls : series) {
             if (configured.isPresent()
@@ -99,12 +110,10 @@ public final class ProgressJudge {
         if (violation.isPresent()) {
             return violation.map(this::violated);
         }
-        var evidence =
-                new RecoveryEvidence(trace, disruptions, periods, series, base, base / FRACTION);
-        var doubt = undecided().map(this::whyUndecided).or(evidence::missing);
+        var doubt = doubt(kinds);
         var held = doubt.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
         if (held.isPresent() || configured.isEmpty()) {
-            return held;
+            return held.or(() -> isComplete ? readsHeld() : Optional.empty());
         }
         return Optional.of(
                 new Judgement(
@@ -114,20 +123,62 @@ public final class ProgressJudge {
                         doubt.orElse("no call succeeded after a fault while none was active")));
     }
 
-    /// A wait that never ended, and that the default check could not decide.
-    public Optional<Found> found() {
+    /// Why the run does not show that all these series have recovered; empty if it does.
+    private Optional<String> doubt(List<CallSeries> series) {
+        var evidence =
+                new RecoveryEvidence(trace, disruptions, periods, series, base, base / FRACTION);
         return undecided()
-                .filter(_ -> configured.isEmpty() && violation().isEmpty())
-                .map(stall ->
-                        new Found(
-                                "stalled-client",
-                                Harm.SERVICE,
-                                new SimTime(stall.span().from()),
-                                new SimTime(stall.span().to()),
-                                Printable.of(whyUndecided(stall)),
-                                Optional.empty(),
-                                "progress: off",
-                                witness(stall)));
+                .map(this::whyUndecided)
+                .or(evidence::missing)
+                .or(() -> silent(series).flatMap(SilentClients::any).map(ProgressJudge::whySilent));
+    }
+
+    private Optional<SilentClients> silent(List<CallSeries> series) {
+        return series.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new SilentClients(
+                                scenario, series, disruptions, periods.getLast(), base / FRACTION));
+    }
+
+    private static String whySilent(Lull lull) {
+        return ("%s had no successful %s from %s to %s; progress is undecided, because it may be"
+                        + " stuck or idle; let a client exit when it has finished")
+                .formatted(
+                        lull.series().client(),
+                        lull.series().noun(),
+                        instant(lull.span().from()),
+                        instant(lull.span().to()));
+    }
+
+    /// A wait or a silence that never ended, and that the default check could not decide.
+    public Optional<Found> found() {
+        if (configured.isPresent() || violation().isPresent()) {
+            return Optional.empty();
+        }
+        return undecided()
+                .map(stall -> stalled(stall.span(), whyUndecided(stall), witness(stall)))
+                .or(() ->
+                        silent(kinds)
+                                .flatMap(it -> it.sinceLastFault(base))
+                                .map(ProgressJudge::stalled));
+    }
+
+    private static Found stalled(Lull lull) {
+        return stalled(
+                lull.span(), whySilent(lull), lull.series().attempts().getLast().call().begin());
+    }
+
+    private static Found stalled(Interval span, String sentence, int witness) {
+        return new Found(
+                "stalled-client",
+                Harm.SERVICE,
+                new SimTime(span.from()),
+                new SimTime(span.to()),
+                Printable.of(sentence),
+                Optional.empty(),
+                "progress: off",
+                witness);
     }
 
     private OptionalLong bound(ClientStall stall) {
@@ -168,7 +219,7 @@ public final class ProgressJudge {
 
     private boolean lastsFromLastFault(ClientStall stall) {
         return stall.period().to() == end
-                && stall.waited() >= NOTICEABLE
+                && stall.waited() >= ClientStall.NOTICEABLE
                 && end - stall.span().to() <= base / FRACTION
                 && stall.series().lastResponse(end) <= stall.period().from();
     }
@@ -285,6 +336,29 @@ public final class ProgressJudge {
                                                 Quantity.time(slowest.waited()),
                                                 slowest.series().client(),
                                                 unchecked())));
+    }
+
+    /// Declared clients stop writing when chaos ends. If the last fault lasts as long, only their
+    /// final reads show a recovery, which is a weaker result with a name of its own.
+    private Optional<Judgement> readsHeld() {
+        var tried = kinds.stream().filter(it -> !hasStoppedWriting(it)).toList();
+        return kinds.stream()
+                .filter(this::hasStoppedWriting)
+                .findFirst()
+                .filter(_ -> doubt(tried).isEmpty())
+                .map(writes ->
+                        new Judgement(
+                                READS,
+                                Concern.LIVENESS,
+                                Answer.HELD,
+                                "%s began no write after the last fault; set expect.progress to check writes too%s"
+                                        .formatted(writes.client(), unchecked())));
+    }
+
+    private boolean hasStoppedWriting(CallSeries calls) {
+        return declared.contains(calls.client())
+                && !calls.noun().equals(CallSeries.READ)
+                && calls.attempts().getLast().from() < periods.getLast().from();
     }
 
     /// What the run says nothing about.

@@ -7,15 +7,14 @@ import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.scenario.judge.CallSeries.Attempt;
 import io.faultline.scenario.judge.CallSeries.Ending;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Decides whether a run shows that its clients have recovered. The absence of a long wait does
 /// not: a client may be stuck between calls, or be refused every time.
 ///
 /// @param periods the fault-free periods; not empty if there are series
+/// @param series grouped [by kind][CallSeries#byKind]
 /// @param bound the allowed wait
 /// @param suspicious how long a call may be pending when the run ends
 record RecoveryEvidence(
@@ -32,33 +31,15 @@ record RecoveryEvidence(
     }
 
     private Optional<String> withoutSuccess() {
-        // A client may use each lock only once, so a success on any of its locks counts.
-        var groups =
-                series.stream()
-                        .flatMap(it ->
-                                it.attempts().stream()
-                                        .map(attempt -> new SeriesAttempt(it, attempt)))
-                        .collect(
-                                Collectors.groupingBy(
-                                        SeriesAttempt::subject,
-                                        LinkedHashMap::new,
-                                        Collectors.mapping(
-                                                SeriesAttempt::attempt, Collectors.toList())));
-        if (groups.values().stream().noneMatch(this::hasRecovered)) {
+        if (series.stream().map(CallSeries::attempts).noneMatch(this::hasRecovered)) {
             return Optional.of("no call succeeded after the last fault");
         }
-        return groups.entrySet().stream()
-                .filter(it -> !hasRecovered(it.getValue()) && !hasFinished(it.getValue()))
-                .map(it -> it.getKey() + " after the last fault, or was only refused later")
+        return series.stream()
+                .filter(it -> !hasRecovered(it.attempts()) && !hasFinished(it.attempts()))
+                .map(it ->
+                        "%s had no successful %s after the last fault, or was only refused later"
+                                .formatted(it.client(), it.noun()))
                 .findFirst();
-    }
-
-    private record SeriesAttempt(CallSeries series, Attempt attempt) {
-        String subject() {
-            return series.client()
-                    + " had no successful "
-                    + (attempt.call().kind().isOfLocks() ? "call on a lock" : series.noun());
-        }
     }
 
     private boolean hasRecovered(List<Attempt> attempts) {

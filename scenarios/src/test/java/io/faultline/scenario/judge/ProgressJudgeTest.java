@@ -116,6 +116,10 @@ class ProgressJudgeTest {
             return calls(from, to, "write x 1", outcome);
         }
 
+        Story finishes(String client, double time) {
+            return at(time, client, new ProgramExited(0));
+        }
+
         Trace trace() {
             var builder = new TraceBuilder();
             moments.stream()
@@ -232,7 +236,8 @@ class ProgressJudgeTest {
                 new Story()
                         .writes(0, 10, OK)
                         .fault("isolation", 10, healed)
-                        .call("client", 10, healed + 55, "write x 2", OK);
+                        .call("client", 10, healed + 55, "write x 2", OK)
+                        .finishes("client", 130);
         assertThat(story.answer(200)).contains(answer);
     }
 
@@ -302,16 +307,127 @@ class ProgressJudgeTest {
                         .writes(12, 13, ERROR)
                         .writes(100, 101, ERROR)
                         .writes(200, 201, OK)
-                        .call("reader", 250, 251, "list s server", OK);
+                        .call("reader", 250, 251, "list s server", OK)
+                        .finishes("client", 290)
+                        .finishes("reader", 290);
         assertThat(story.answer(300)).contains(Answer.HELD);
     }
 
     @Test
+    void aClientThatFallsSilentAfterOneSuccessHasNotRecovered() {
+        var story = afterFault().writes(12, 13, OK);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.finding(60))
+                .isEqualTo(
+                        "client had no successful write from 12.100s to 60.000s; progress is"
+                                + " undecided, because it may be stuck or idle; let a client exit"
+                                + " when it has finished");
+        assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(story.finishes("client", 14).answer(60)).contains(Answer.HELD);
+        assertThat(story.check(DEFAULT, 60).found()).isEmpty();
+    }
+
+    @Test
+    void oneSuccessDoesNotOutweighAShortRunsLastSeconds() {
+        assertThat(afterFault().writes(12, 13, OK).answer(18)).isEmpty();
+        assertThat(afterFault().writes(12, 13, OK).call("client", 13, "write x 2").answer(18))
+                .isEmpty();
+        assertThat(afterFault().writes(12, 13, OK).writes(13, 18, ERROR).answer(18)).isEmpty();
+        assertThat(afterFault().writes(12, 30, OK).call("client", 30, "write x 2").answer(35))
+                .contains(Answer.HELD);
+    }
+
+    @Test
+    void workingReadsDoNotHideWritesThatHaveStopped() {
+        var story = afterFault().calls(0, 60, "read x", OK).writes(12, 13, OK);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.check(DEFAULT, 60).found()).isEmpty();
+    }
+
+    @Test
+    void aClientMayGoOnFromWritingToVerifying() {
+        var story = afterFault().calls(0, 1, "read x", OK).writes(12, 20, OK);
+        assertThat(story.calls(50, 60, "read x", OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"110, HELD", "200, "})
+    void aClientMayPauseAsLongAsItUsuallyDoes(int end, Answer answer) {
+        var story = afterFault().writes(40, 41, OK).writes(80, 81, OK);
+        assertThat(story.answer(end)).isEqualTo(Optional.ofNullable(answer));
+        assertThat(story.check(DEFAULT, end).found()).isEmpty();
+    }
+
+    @Test
+    void anIdlePeriodOfTheLoadDoesNotExcuseALaterSilence() {
+        var varied =
+                parse(
+                        """
+                        apiVersion: faultline/v2
+                        name: s
+                        programs:
+                          varyLoad: true
+                          server: { main: io.faultline.scenario.DefectiveShop }
+                        phases: { chaos: 42s, quiet: 30s }
+                        faults: [{ at: 1s, isolation: { nodes: [server] } }]
+                        """);
+        var story = new Story().writes(0, 5, OK).writes(30, 40, OK).fault("isolation", 40, 42);
+        assertThat(story.writes(42, 43, OK).answer(72)).contains(Answer.HELD);
+        assertThat(story.check(varied, 72).judge(true)).isEmpty();
+    }
+
+    @Test
+    void silenceIsNoFindingUnlessItBeginsWithTheLastFault() {
+        var early = new Story().writes(0, 5, OK).fault("isolation", 10, 12);
+        var late = afterFault().writes(12, 50, OK);
+        var verifier = afterFault().writes(12, 90, OK).call("reader", 20, 21, "read x", OK);
+        var leader =
+                afterFault()
+                        .writes(12, 90, OK)
+                        .call("member", 1, 2, "acquire l", OK)
+                        .call("member", 13, 14, "release l", OK);
+        for (var story : List.of(early, late, verifier, leader)) {
+            assertThat(story.answer(90)).isEmpty();
+            assertThat(story.check(DEFAULT, 90).found()).isEmpty();
+        }
+        assertThat(afterFault().writes(10, 11, OK).finding(90)).contains("from 10.100s to 90.000s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"add s a, list s server", "transaction d append x 1, transaction d read x"})
+    void finalReadsShowOnlyThatReadsHaveRecovered(String write, String read) {
+        var text =
+                """
+                apiVersion: faultline/v2
+                name: s
+                programs: { server: { main: io.faultline.scenario.DefectiveShop } }
+                clients:
+                  client:
+                    http: { hosts: server, port: 80 }
+                    write: { post: /, body: $id }
+                    list: { get: / }
+                phases: { warmup: 0s, chaos: 12s, quiet: 8s, verify: 5s }
+                faults: [{ at: 1s, isolation: { nodes: [server] } }]
+                """;
+        var story = new Story().calls(0, 10, write, OK).fault("isolation", 10, 12);
+        assertThat(story.check(parse(text), 25).judge(true)).isEmpty();
+        var check = story.calls(20, 25, read, "returned []").check(parse(text), 25);
+        assertThat(check.judge(true).orElseThrow())
+                .returns("reads make progress", Judgement::name)
+                .returns(Answer.HELD, Judgement::answer);
+        assertThat(check.judge(false)).isEmpty();
+        assertThat(story.check(parse(text + "expect: { progress: 5s }"), 25).judge(true))
+                .map(Judgement::answer)
+                .contains(Answer.INCONCLUSIVE);
+        assertThat(story.calls(12, 13, write, ERROR).check(parse(text), 25).judge(true)).isEmpty();
+    }
+
+    @Test
     void aClientThatHasEndedMustHaveCompletedItsWork() {
-        var story = afterFault().call("other", 20, 21, "read x", OK);
+        var story = afterFault().call("other", 20, 21, "read x", OK).finishes("other", 22);
         assertThat(story.at(13, "client", new ProgramExited(0)).answer(90)).contains(Answer.HELD);
         assertThat(story.writes(11, 12, ERROR).answer(90)).isEmpty();
-        var crashed = afterFault().call("other", 20, 21, "read x", OK);
+        var crashed = afterFault().call("other", 20, 21, "read x", OK).finishes("other", 22);
         assertThat(crashed.at(13, "client", new ProgramExited(1)).answer(90)).isEmpty();
     }
 
@@ -367,7 +483,7 @@ class ProgressJudgeTest {
         assertThat(story.calls(22, 60, "read x", OK).answer(60)).isEmpty();
         assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(story.strictly(60).finding()).startsWith("client had no successful write");
-        assertThat(story.writes(30, 31, OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.writes(30, 60, OK).answer(60)).contains(Answer.HELD);
         assertThat(story.strictly(60).answer()).isEqualTo(Answer.HELD);
     }
 
@@ -384,7 +500,7 @@ class ProgressJudgeTest {
     void anotherHolderDoesNotHideAcquiresThatFail(String outcome, Answer answer) {
         var story =
                 afterFault()
-                        .writes(12, 13, OK)
+                        .writes(12, 120, OK)
                         .calls(1, 2, "acquire l", OK)
                         .calls(2, 3, "release l", OK);
         for (int time = 12; time < 120; time += 2) {
@@ -411,9 +527,9 @@ class ProgressJudgeTest {
 
     @Test
     void aSuccessOnAnyLockShowsThatAClientHasRecovered() {
-        var story = afterFault().writes(12, 13, OK).calls(1, 2, "acquire a", OK);
+        var story = afterFault().writes(12, 60, OK).calls(1, 2, "acquire a", OK);
         assertThat(story.answer(60)).isEmpty();
-        assertThat(story.calls(20, 21, "acquire b", OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.calls(59, 60, "acquire b", OK).answer(60)).contains(Answer.HELD);
     }
 
     @Test
@@ -443,7 +559,7 @@ class ProgressJudgeTest {
                         .call("other", 1, 2, "read x", OK)
                         .at(15, "other", new ProgramExited(0))
                         .writes(12, 20, OK);
-        assertThat(early.answer(70)).contains(Answer.HELD);
+        assertThat(early.answer(20)).contains(Answer.HELD);
         assertThat(early.writes(20, 70, ERROR).answer(70)).isEmpty();
         assertThat(early.finding(70)).contains("may have served the others");
         assertThat(early.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
@@ -480,7 +596,8 @@ class ProgressJudgeTest {
                 afterFault()
                         .calls(12, 13, "add q a", OK)
                         .call("consumer", 13, 14, "take q", "returned a")
-                        .call("consumer", 15, "take q");
+                        .call("consumer", 15, "take q")
+                        .finishes("client", 30);
         assertThat(story.answer(60)).contains(Answer.HELD);
         assertThat(story.calls(20, 21, "add q b", OK).answer(60)).isEmpty();
     }

@@ -1,0 +1,153 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.model.history.Operation;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.judge.CallSeries.Attempt;
+import io.faultline.scenario.judge.CallSeries.Ending;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds clients whose responses stop before the run ends. A client that makes no more calls may be
+/// stuck or idle, and the trace does not show which, so this is never a violation.
+final class SilentClients {
+
+    /// A silence is usual up to this multiple of the client's longest earlier pause.
+    private static final int MARGIN = 2;
+
+    private final List<CallSeries> series;
+    private final Disruptions disruptions;
+    private final List<Interval> disrupted;
+    private final Interval period;
+    private final Set<String> declared;
+    private final long suspicious;
+
+    /// From when the load no longer varies.
+    private final long steady;
+
+    /// The time after the last response to a series.
+    record Lull(CallSeries series, Interval span) {}
+
+    /// @param period the last fault-free period
+    /// @param suspicious the silence that is tolerated of a client that has worked for as long
+    SilentClients(
+            Scenario scenario,
+            List<CallSeries> series,
+            Disruptions disruptions,
+            Interval period,
+            long suspicious) {
+        this.series = series;
+        this.disruptions = disruptions;
+        this.period = period;
+        this.suspicious = suspicious;
+        disrupted = disruptions.all();
+        declared = scenario.clients().map(Clients::names).orElse(Set.of());
+        var phases = scenario.phases();
+        steady =
+                scenario.programs()
+                        .flatMap(it -> it.load(phases, scenario.seed()))
+                        .map(_ -> phases.at(phases.chaos()).nanos())
+                        .orElse(0L);
+    }
+
+    /// The first series that got no response for unusually long, until the period ended.
+    Optional<Lull> any() {
+        return lulls().findFirst();
+    }
+
+    /// A running client that stopped all its calls during the last fault or soon after it, which
+    /// suggests that the fault is the cause. Lock calls do not count: they often depend on a role.
+    Optional<Lull> sinceLastFault(long within) {
+        long fault =
+                disrupted.stream()
+                        .filter(it -> it.to() <= period.from())
+                        .mapToLong(Interval::from)
+                        .max()
+                        .orElse(period.from());
+        return lulls().filter(it -> it.span.from() >= fault)
+                .filter(it -> it.span.from() - period.from() <= within)
+                .filter(it -> it.span.to() - Math.max(period.from(), steady) >= suspicious)
+                .filter(it -> it.span.length() >= suspicious)
+                .filter(it -> it.series.attempts().getFirst().from() < fault)
+                .filter(it -> !it.series.attempts().getLast().call().kind().isOfLocks())
+                .filter(it ->
+                        of(it.series.client()).allMatch(all -> lastCall(all) <= it.span.from()))
+                .filter(it ->
+                        disruptions.fatalExits().stream()
+                                .noneMatch(exit -> exit.actor().equals(it.series.client())))
+                .findFirst();
+    }
+
+    private Stream<Lull> lulls() {
+        return series.stream().filter(it -> !mayBlock(it)).map(this::lull).filter(this::isUnusual);
+    }
+
+    /// Whether a series waits for an item or a lock; [RecoveryEvidence] decides such calls.
+    private static boolean mayBlock(CallSeries calls) {
+        var last = calls.attempts().getLast().call();
+        return last.end().isEmpty()
+                && (last.kind() == Operation.TAKE || last.kind() == Operation.ACQUIRE);
+    }
+
+    private Lull lull(CallSeries calls) {
+        boolean isDone =
+                declared.contains(calls.client())
+                        || disruptions.hasFinished(calls.client())
+                        || of(calls.client()).anyMatch(it -> follows(it, calls));
+        long until = isDone ? Math.min(lastCall(calls), period.to()) : period.to();
+        return new Lull(calls, new Interval(calls.lastResponse(period.to()), until));
+    }
+
+    /// Whether a client went on from one series to another, as from writing to verifying. If their
+    /// calls alternated, they may come from two threads, of which one is stuck.
+    private static boolean follows(CallSeries next, CallSeries previous) {
+        long first = previous.attempts().getFirst().from();
+        return next.attempts().stream()
+                .filter(it -> it.from() > first)
+                .findFirst()
+                .filter(it -> it.from() > lastCall(previous))
+                .isPresent();
+    }
+
+    private boolean isUnusual(Lull lull) {
+        long recovery =
+                lull.series.attempts().stream()
+                        .filter(it -> it.ending().isResponse() && it.to() >= period.from())
+                        .mapToLong(Attempt::to)
+                        .min()
+                        .orElse(period.to());
+        long tolerated =
+                Math.min(suspicious, Math.max(ClientStall.NOTICEABLE, lull.span.from() - recovery));
+        return lull.span.overlap(period) > Math.max(tolerated, MARGIN * usual(lull.series));
+    }
+
+    /// The longest pause after a response, plus the slowest call before the first fault.
+    private long usual(CallSeries calls) {
+        long pause = 0;
+        long slowest = 0;
+        Attempt latest = calls.attempts().getFirst();
+        for (var attempt : calls.attempts()) {
+            if (latest.ending().isResponse() && latest.to() >= steady) {
+                var between = new Interval(latest.to(), attempt.from());
+                long excused = disrupted.stream().mapToLong(between::overlap).sum();
+                pause = Math.max(pause, between.length() - excused);
+            }
+            if (attempt.ending() == Ending.SUCCEEDED && attempt.to() < disruptions.firstFault()) {
+                slowest = Math.max(slowest, attempt.length());
+            }
+            latest = attempt.to() >= latest.to() ? attempt : latest;
+        }
+        return pause + slowest;
+    }
+
+    private Stream<CallSeries> of(String client) {
+        return series.stream().filter(it -> it.client().equals(client));
+    }
+
+    private static long lastCall(CallSeries calls) {
+        return calls.attempts().stream().mapToLong(Attempt::to).max().orElseThrow();
+    }
+}
