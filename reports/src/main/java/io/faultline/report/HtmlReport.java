@@ -134,16 +134,16 @@ public record HtmlReport() implements Report {
     /// The first thing that was asked for and failed, or was left open.
     private static void reason(Judgement reason, Instants times, Html html) {
         html.write(
-                "<p class=\"why\"><b>%s</b> <code>%s</code>. %s.</p>\n",
+                "<p class=\"why\"><b>%s</b> <code>%s</code>. %s</p>\n",
                 reason.answer() == Answer.VIOLATED ? "Violated:" : "Inconclusive:",
                 reason.name(),
-                times.in(Html.capital(reason.remark())));
+                Html.stopped(times.in(Html.capital(reason.remark()))));
     }
 
     private static void found(String what, String sentence, Instants times, Html html) {
         html.write(
-                "<p class=\"why\"><b>%s</b> %s. <a href=\"#found\">Findings</a></p>\n",
-                what, times.in(Html.capital(sentence)));
+                "<p class=\"why\"><b>%s</b> %s <a href=\"#found\">Findings</a></p>\n",
+                what, Html.stopped(times.in(Html.capital(sentence))));
     }
 
     static void facts(Result result, Html html) {
@@ -261,7 +261,7 @@ public record HtmlReport() implements Report {
         html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
         new Meaning(result.definitions()).write(found.name(), html);
         html.raw("</h3>\n");
-        html.element("p", times(result).in(Html.capital(found.sentence())) + ".");
+        html.element("p", Html.stopped(times(result).in(Html.capital(found.sentence()))));
     }
 
     /// How a scenario speaks of what was found.

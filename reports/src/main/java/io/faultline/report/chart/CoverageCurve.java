@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /// @param runs the number of all runs
 public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
 
-    private static final int WIDTH = 420;
-    private static final int HEIGHT = 220;
+    private static final int WIDTH = 1040;
+    private static final int HEIGHT = 300;
     private static final int LINES = 5;
     private static final double MARGIN = 1.06;
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A page that is being written, in the style of all our pages.
 public final class Html {
@@ -196,6 +197,11 @@ public final class Html {
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JDK has SHA-256", e);
         }
+    }
+
+    /// Returns the text with a full stop, unless it already ends a sentence.
+    public static String stopped(String text) {
+        return Stream.of(".", "!", "?").anyMatch(text::endsWith) ? text : text + ".";
     }
 
     /// Returns the text with its first letter in upper case.

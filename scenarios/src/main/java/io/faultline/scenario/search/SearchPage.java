@@ -216,8 +216,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                     "Seed "
                             + seen.getValue().seed()
                             + ": "
-                            + Quantity.inMilliseconds(seen.getValue().sentence())
-                            + ".");
+                            + Html.stopped(Quantity.inMilliseconds(seen.getValue().sentence())));
             html.raw("</td></tr>\n");
         }
         html.raw(
@@ -308,13 +307,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var features = new TreeMap<Long, Long>();
         guided.growth().forEach(step -> features.put(step.runs(), step.features()));
         CampaignHtml.section("Coverage by number of runs", html);
-        html.raw("<div class=\"grid\"><figure class=\"card\"><figcaption>");
+        html.raw("<figure class=\"card\"><figcaption>");
         html.element("p", capital(guided.sentence(runs)) + ".");
-        html.raw("</figcaption>" + new CoverageCurve(features, runs).svg());
+        html.raw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
+        html.raw(new CoverageCurve(features, runs).svg() + "</div>");
         html.raw(
                 "<p class=\"note\">A feature is a kind of log line, file operation or connection,");
         html.raw(" or two of these in succession. While the curve rises, more runs are likely to");
-        html.raw(" reach new behaviour.</p></figure></div>\n");
+        html.raw(" reach new behaviour.</p></figure>\n");
     }
 
     private void coverage(Html html) {

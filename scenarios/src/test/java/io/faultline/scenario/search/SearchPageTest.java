@@ -8,6 +8,7 @@ import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Lossy;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.search.GuidedResults.Step;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,8 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// What the page of a search says.
 class SearchPageTest {
@@ -76,6 +80,53 @@ class SearchPageTest {
         assertThat(new SearchPage(nothing).html())
                 .contains("banner inconclusive")
                 .contains("No run was counted: this search proves nothing.");
+    }
+
+    @Test
+    void aFindingEndsInOneFullStop() throws IOException {
+        var found = new TreeMap<String, Summary.Seen>();
+        found.put("a", new Summary.Seen(1, 1, "main died: the log is empty."));
+        found.put("b", new Summary.Seen(1, 2, "a client stalled"));
+        assertThat(new SearchPage(with(found, Optional.empty())).html())
+                .contains("the log is empty.</td>", "a client stalled.</td>");
+    }
+
+    @Test
+    void theCoverageCurveSpansThePage() throws IOException {
+        var growth = List.of(new Step(1, 171), new Step(4, 180), new Step(19, 196));
+        var guided = Optional.of(new GuidedResults(growth, Map.of()));
+        assertThat(new SearchPage(with(new TreeMap<>(), guided)).html())
+                .contains("viewBox=\"0 0 1040 300\" aria-label=\"Features covered")
+                .doesNotContain("<div class=\"grid\"><figure class=\"card\"><figcaption><p>196");
+    }
+
+    private SearchReport with(SortedMap<String, Summary.Seen> found, Optional<GuidedResults> guided)
+            throws IOException {
+        var report = search("1..20", 1);
+        var all = report.summary();
+        var summary =
+                new Summary(
+                        all.exitCodes(),
+                        new TreeMap<>(),
+                        found,
+                        all.coverage(),
+                        all.measurements(),
+                        all.spreads(),
+                        all.vacuous(),
+                        all.twice(),
+                        all.fingerprints(),
+                        all.assertions(),
+                        all.impact());
+        return new SearchReport(
+                report.plan(),
+                summary,
+                report.news(),
+                report.ending(),
+                report.version(),
+                report.shrunk(),
+                report.failingSeeds(),
+                report.baseline(),
+                guided);
     }
 
     private SearchReport search(String seeds, int threads) throws IOException {
