@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.Parting;
+import io.faultline.model.fault.NetworkSplit;
 import io.faultline.model.fault.RoleRule;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.NodePaused;
@@ -59,7 +60,10 @@ class ProgramReportTest {
                         .at(4000, "b", new NodePaused(B))
                         .at(5000, "b", new NodeResumed(B))
                         .fault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
-                        .fault(7000, "network-split", "")
+                        .fault(
+                                7000,
+                                "network-split",
+                                new NetworkSplit(sides, true, List.of()).toString())
                         .with(
                                 new Parting(
                                         TraceBuilder.time(7000),
@@ -77,7 +81,7 @@ class ProgramReportTest {
                         "b: paused, 4.000s to 5.000s",
                         "b: up, 5.000s to 60.000s",
                         "fault 2: slow-disk of b, 6.000s to 60.000s",
-                        "fault 3: network-split (a | b)",
+                        "fault 3: one-way network-split (a | b)",
                         "a cannot reach b, 7.000s to 60.000s",
                         "call 1: write x 1; at 8.000s, no response, 1.000s",
                         "8.500s a: connection with b (port 80) reset")

@@ -166,7 +166,7 @@ final class InjectedFault {
     /// For example `crash of server`.
     String summary() {
         return Excerpts.line(
-                kind()
+                FaultDirection.kind(fault)
                         + (hosts.isEmpty() ? "" : " of " + Excerpts.list(hosts))
                         + sides.map(it -> " (" + it + ")").orElse(""));
     }

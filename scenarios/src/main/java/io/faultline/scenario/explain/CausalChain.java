@@ -81,8 +81,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             if (entry.what() instanceof ProgramObserved seen) {
                 return ProgramCauses.sentence(entry.actor(), seen);
             }
-            return Narration.of(entry.what())
-                    .map(Narration::text)
+            return Sentences.of(entry.what())
                     .orElseGet(() ->
                             switch (entry.what()) {
                                 case OperationCompleted(var partition, var latency) ->

@@ -13,7 +13,6 @@ import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.model.recovery.Prevention;
-import io.faultline.report.Narration;
 import io.faultline.report.diagnosis.LastFault;
 import io.faultline.report.diagnosis.Service;
 import io.faultline.scenario.Alteration;
@@ -99,7 +98,7 @@ final class Counterfactuals {
     private record Planned(
             What what, int number, String text, List<PartitionId> targets, Trace.Entry entry) {
         static Optional<Planned> of(Trace.Entry entry, List<PlannedFault> faults) {
-            var text = Narration.of(entry.what()).map(Narration::text).orElse("");
+            var text = Sentences.of(entry.what()).orElse("");
             return switch (entry.what()) {
                 case FaultInjected injected ->
                         Optional.of(

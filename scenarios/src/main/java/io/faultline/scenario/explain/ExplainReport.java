@@ -1,7 +1,6 @@
 package io.faultline.scenario.explain;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.Narration;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.EvidenceText;
@@ -280,9 +279,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
     }
 
     private static String sentence(Trace.Entry entry) {
-        return Narration.of(entry.what())
-                .map(Narration::text)
-                .orElseGet(() -> entry.what().toString());
+        return Sentences.of(entry.what()).orElseGet(() -> entry.what().toString());
     }
 
     /// It for programs.

@@ -10,6 +10,7 @@ import io.faultline.scenario.explain.CausalChain.Step;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
@@ -73,6 +74,36 @@ class CausalChainTest {
         assertThat(chain.isComplete()).isTrue();
         assertThat(chain.steps().getFirst().sentence())
                 .startsWith("fault 0 begins: network-split on P6");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    network-split: { groups: [[coordinator, n0, n1], [n2]], oneWay: true } | one-way network-split
+                    network-split: { groups: [[coordinator, n0, n1], [n2]] }               | network-split
+                    isolation: { nodes: [n2], direction: out }                             | outbound isolation
+                    isolation: { nodes: [coordinator], direction: in }                     | inbound isolation
+                    isolation: { nodes: [n2] }                                             | isolation
+                    """)
+    void aPartitionIsNamedWithItsDirection(String fault, String name) {
+        var explained =
+                Explained.text(
+                        """
+                        apiVersion: faultline/v1
+                        name: cut
+                        topology: { partitions: 3 }
+                        protocol:
+                          detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 1s, failure: 2s }
+                        phases: { chaos: 5s }
+                        faults: [{ at: 1s, %s }]
+                        expect: { never: [partition-failed] }
+                        """
+                                .formatted(fault));
+        var expected = "fault 0 begins: " + name;
+        assertThat(explained.chain().steps().getFirst().sentence()).startsWith(expected);
+        assertThat(explained.consequences().nodes().getFirst().text()).startsWith(expected);
     }
 
     @Test
