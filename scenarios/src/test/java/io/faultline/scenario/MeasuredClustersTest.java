@@ -202,10 +202,9 @@ class MeasuredClustersTest {
         var table =
                 new StringBuilder(
                         "| | Times | Measured | Predicted | Difference |\n|---|---|---|---|---|\n");
-        var pictures = new StringBuilder();
         FITS.forEach((trial, fit) -> {
             table.append(
-                    "| [%s](%s.yaml) | %s | %s / %s | %s / %s | %s / %s |\n"
+                    "| [%s](%s.yaml) | %s | %s / %s | %s / %s | [%s / %s](%s.svg) |\n"
                             .formatted(
                                     trial.what(),
                                     trial.scenario(),
@@ -215,20 +214,12 @@ class MeasuredClustersTest {
                                     time(50, fit.predicted()),
                                     time(90, fit.predicted()),
                                     percent(fit.difference(50)),
-                                    percent(fit.difference(90))));
-            pictures.append(
-                    "\n%s:\n\n![Measured and predicted](%s.svg)\n"
-                            .formatted(trial.what(), trial.scenario()));
+                                    percent(fit.difference(90)),
+                                    trial.scenario()));
         });
         int from = text.indexOf("| | Times |");
         int to = text.indexOf("\n\n", from);
-        int figures = text.indexOf("## Side by side");
-        var expected =
-                text.substring(0, from)
-                        + table.toString().strip()
-                        + text.substring(to, figures)
-                        + "## Side by side\n"
-                        + pictures;
+        var expected = text.substring(0, from) + table.toString().strip() + text.substring(to);
         if (Golden.isWriting()) {
             Golden.write(page, expected);
             FITS.forEach((trial, fit) ->
