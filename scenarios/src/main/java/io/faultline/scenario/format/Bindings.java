@@ -2,6 +2,7 @@ package io.faultline.scenario.format;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ public final class Bindings {
     /// thousand of them, and is not looked through for each type that is asked for.
     private final Map<Class<?>, List<Numbered>> byClass = new LinkedHashMap<>();
 
+    /// The answers of [#all] so far: many checks ask for the same type.
+    private final Map<Class<?>, List<?>> byType = new HashMap<>();
+
     private record Numbered(int number, Binding<?> binding) {}
 
     /// A value and where it stands.
@@ -26,6 +30,7 @@ public final class Bindings {
     void put(String path, Object value, Place place) {
         byPath.put(path, new Binding<>(path, value, place));
         byClass.clear();
+        byType.clear();
     }
 
     /// The value at a path, if there is one of that type.
@@ -36,6 +41,10 @@ public final class Bindings {
     /// All values of a type, in the order of the file.
     @SuppressWarnings("unchecked") // Each is of the class under which it is found.
     public <T> List<Binding<T>> all(Class<T> type) {
+        return (List<Binding<T>>) byType.computeIfAbsent(type, this::find);
+    }
+
+    private List<?> find(Class<?> type) {
         if (byClass.isEmpty()) {
             int number = 0;
             for (var binding : byPath.values()) {
@@ -49,7 +58,7 @@ public final class Bindings {
                 .filter(some -> type.isAssignableFrom(some.getKey()))
                 .flatMap(some -> some.getValue().stream())
                 .sorted(Comparator.comparingInt(Numbered::number))
-                .map(found -> (Binding<T>) found.binding)
+                .map(Numbered::binding)
                 .toList();
     }
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads one document of YAML 1.2, and so JSON as well.
 ///
@@ -43,6 +44,9 @@ public final class YamlReader {
     private static final String TOO_LARGE = "too large; a file must have at most 2 million values";
 
     private static final CoreScalarResolver RESOLVER = new CoreScalarResolver(false);
+
+    /// The defaults of settings by their text: every scenario needs the same few.
+    private static final Map<String, Yaml> DEFAULTS = new ConcurrentHashMap<>();
 
     private final String file;
     private final String[] lines;
@@ -69,6 +73,10 @@ public final class YamlReader {
 
     /// Reads a default, which is right.
     static Yaml standard(String text) {
+        return DEFAULTS.computeIfAbsent(text, YamlReader::readDefault);
+    }
+
+    private static Yaml readDefault(String text) {
         var problems = new Problems();
         return read("", text, problems)
                 .filter(_ -> problems.isEmpty())
