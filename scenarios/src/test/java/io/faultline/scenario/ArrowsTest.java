@@ -1,7 +1,6 @@
 package io.faultline.scenario;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -9,6 +8,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -180,11 +181,15 @@ class ArrowsTest {
                                         ROOT + "scenario.judge",
                                         ROOT + "scenario.execution"));
         for (var arrow : known) {
-            rule =
-                    rule.ignoreDependency(
-                            resideInAPackage(ROOT + arrow.from()),
-                            resideInAPackage(ROOT + arrow.to()));
+            rule = rule.ignoreDependency(in(arrow.from()), in(arrow.to()));
         }
         return rule;
+    }
+
+    /// Tested for every known arrow and every dependency, so it avoids ArchUnit's slower patterns.
+    private static DescribedPredicate<JavaClass> in(String subpackage) {
+        var name = ROOT + subpackage;
+        return DescribedPredicate.describe(
+                "in " + name, type -> type.getPackageName().equals(name));
     }
 }

@@ -16,6 +16,7 @@ import io.faultline.scenario.Mutation.Says;
 import io.faultline.scenario.Mutation.Skips;
 import io.faultline.scenario.Mutation.Swaps;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -330,6 +331,13 @@ class DiagnosisTest {
         assertThat(ofCatalogue(twin)).doesNotContain(label, label + "?");
     }
 
+    private static MutatedModel model;
+
+    @BeforeAll
+    static void prepareMutants() {
+        model = new MutatedModel(mutants().map(Mutant::mutation));
+    }
+
     /// A mutant of the model, and what its runs are diagnosed with.
     ///
     /// @param trips what the original's run is not diagnosed with, no more and no less
@@ -471,7 +479,7 @@ class DiagnosisTest {
         return new Mutant(Set.of(trips), mutation, whole(scenario), List.of());
     }
 
-    /// Every third one, since each loads the program anew; all if validation asks for them.
+    /// Every third one; all if validation asks for them.
     static Stream<Mutant> tried() {
         var all = mutants().toList();
         int every = Boolean.getBoolean("validation") ? 1 : 3;
@@ -504,16 +512,11 @@ class DiagnosisTest {
                                 .toList());
     }
 
-    /// Runs a scenario in a program that was loaded anew, and changed on the way.
+    /// Runs a scenario with a mutation in effect.
     @SuppressWarnings("unchecked")
     private static List<String> labels(String file, Mutation mutation)
             throws ReflectiveOperationException {
-        var method =
-                new Mutation.Loader(List.of(mutation))
-                        .loadClass(DiagnosisTest.class.getName())
-                        .getDeclaredMethod("labels", String.class);
-        method.setAccessible(true);
-        return (List<String>) method.invoke(null, file);
+        return (List<String>) model.call(List.of(mutation), DiagnosisTest.class, "labels", file);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.faultline.scenario.Mutation.Says;
 import io.faultline.scenario.Mutation.Skips;
 import io.faultline.scenario.Mutation.Swaps;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -275,6 +276,13 @@ class MutantTest {
             faults:
               - { during: 500ms..2s, crash: { partitions: [P0] } }
             """;
+
+    private static MutatedModel model;
+
+    @BeforeAll
+    static void prepareMutants() {
+        model = new MutatedModel(mutants().flatMap(mutant -> mutant.mutations().stream()));
+    }
 
     /// @param name what is wrong with it
     /// @param trips the invariants that notice it, no more and no fewer
@@ -551,7 +559,7 @@ class MutantTest {
         return new Mutant(name, List.of(mutation), scenario, Set.of(invariants));
     }
 
-    /// Every third one, since each loads the program anew; all if validation asks for them.
+    /// Every third one; all if validation asks for them.
     static Stream<Mutant> tried() {
         var all = mutants().toList();
         int every = Boolean.getBoolean("validation") ? 1 : 3;
@@ -570,7 +578,7 @@ class MutantTest {
                         + mutant.scenario();
 
         assertThat(violated(text)).isEmpty();
-        assertThat(violated(text, mutant.mutations()))
+        assertThat(violated(text, model, mutant.mutations()))
                 .containsExactlyInAnyOrderElementsOf(mutant.trips());
     }
 
@@ -585,16 +593,11 @@ class MutantTest {
                         Invariant.all().stream().map(Invariant::key).toList());
     }
 
-    /// Runs a scenario in a program that was loaded anew, and changed on the way.
+    /// Runs a scenario with some mutations of a model in effect.
     @SuppressWarnings("unchecked")
-    static Set<String> violated(String text, List<Mutation> mutations)
+    static Set<String> violated(String text, MutatedModel model, List<Mutation> mutations)
             throws ReflectiveOperationException {
-        var method =
-                new Mutation.Loader(mutations)
-                        .loadClass(MutantTest.class.getName())
-                        .getDeclaredMethod("violated", String.class);
-        method.setAccessible(true);
-        return (Set<String>) method.invoke(null, text);
+        return (Set<String>) model.call(mutations, MutantTest.class, "violated", text);
     }
 
     /// Runs a scenario, and names the invariants that do not hold in it.

@@ -1,14 +1,8 @@
 package io.faultline.scenario;
 
-import java.io.IOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassHierarchyResolver;
-import java.lang.classfile.ClassModel;
-import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.MethodTransform;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.ClassEntry;
@@ -16,7 +10,8 @@ import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
-import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A small change to one method of compiled code.
 ///
@@ -43,107 +38,57 @@ record Mutation(String type, String method, Change change) {
     /// One operator or comparison in place of another.
     record Swaps(Opcode operator, Opcode by) implements Change {}
 
-    /// The changed class.
-    byte[] apply(byte[] original, ClassLoader loader) {
-        var classFile =
-                ClassFile.of(
-                        ClassFile.ClassHierarchyResolverOption.of(
-                                ClassHierarchyResolver.ofResourceParsing(loader)));
-        var model = classFile.parse(original);
-        var changes = new int[1];
-        var transform =
-                ClassTransform.transformingMethods(
-                        found -> isMeant(found.methodName().stringValue()),
-                        MethodTransform.transformingCode((code, element) -> {
-                            if (change(code, element)) {
-                                changes[0]++;
-                            } else {
-                                code.with(element);
-                            }
-                        }));
-        var changed =
-                change instanceof Returns(int value)
-                        ? returning(classFile, model, value, changes)
-                        : classFile.transformClass(model, transform);
-        if (changes[0] == 0) {
-            throw new IllegalArgumentException(this + " changes nothing");
-        }
-        return changed;
-    }
-
     /// Weaving moves the code of an event into a method with the name of its class behind it.
-    private boolean isMeant(String name) {
+    boolean isIn(MethodModel candidate) {
+        var name = candidate.methodName().stringValue();
         var simpleName = type.substring(type.lastIndexOf('.') + 1);
         return name.equals(method) || name.equals(method + "$" + simpleName);
     }
 
-    private byte[] returning(ClassFile classFile, ClassModel model, int value, int[] changes) {
-        return classFile.transformClass(
-                model,
-                ClassTransform.transformingMethods(
-                        found -> isMeant(found.methodName().stringValue()),
-                        (method, element) -> {
-                            if (element instanceof CodeModel code) {
-                                changes[0]++;
-                                var type =
-                                        TypeKind.from(
-                                                code.parent()
-                                                        .orElseThrow()
-                                                        .methodTypeSymbol()
-                                                        .returnType());
-                                method.withCode(body -> {
-                                    constant(body, type, value);
-                                    body.return_(type);
-                                });
-                            } else {
-                                method.with(element);
-                            }
-                        }));
+    /// The code that replaces the whole method, if any.
+    Optional<Consumer<CodeBuilder>> body(MethodModel original) {
+        var returned = TypeKind.from(original.methodTypeSymbol().returnType());
+        return change instanceof Returns(int value)
+                ? Optional.of(code -> {
+                    constant(code, returned, value);
+                    code.return_(returned);
+                })
+                : Optional.empty();
     }
 
-    private boolean change(CodeBuilder code, CodeElement element) {
-        switch (change) {
-            case Returns _ -> {
-                return false;
-            }
-            case Skips(var callee) -> {
-                if (element instanceof InvokeInstruction call && call.name().equalsString(callee)) {
-                    skip(code, call);
-                    return true;
-                }
-            }
-            case Says(var constant, var insteadOf) -> {
-                if (element instanceof FieldInstruction field
-                        && field.opcode() == Opcode.GETSTATIC
-                        && field.name().equalsString(insteadOf)) {
-                    code.getstatic(field.owner().asSymbol(), constant, field.typeSymbol());
-                    return true;
-                }
-            }
-            case Calls(var callee, var insteadOf) -> {
-                if (element instanceof InvokeInstruction call
-                        && call.name().equalsString(insteadOf)) {
-                    code.invoke(
-                            call.opcode(),
-                            call.owner().asSymbol(),
-                            callee,
-                            call.typeSymbol(),
-                            call.isInterface());
-                    return true;
-                }
-            }
-            case Swaps(var operator, var by) -> {
-                if (element instanceof BranchInstruction branch && branch.opcode() == operator) {
-                    code.branch(by, branch.target());
-                    return true;
-                }
-                if (element instanceof OperatorInstruction found && found.opcode() == operator) {
-                    code.with(OperatorInstruction.of(by));
-                    return true;
-                }
-            }
-        }
-        return false;
+    /// The code that replaces an instruction of the method, if any.
+    Optional<Consumer<CodeBuilder>> replacement(CodeElement element) {
+        return switch (change) {
+            case Skips(var callee)
+                    when element instanceof InvokeInstruction call
+                            && call.name().equalsString(callee) ->
+                    Optional.of(code -> skip(code, call));
+            case Says(var constant, var insteadOf)
+                    when element instanceof FieldInstruction field
+                            && field.opcode() == Opcode.GETSTATIC
+                            && field.name().equalsString(insteadOf) ->
+                    Optional.of(code ->
+                            code.getstatic(field.owner().asSymbol(), constant, field.typeSymbol()));
+            case Calls(var callee, var insteadOf)
+                    when element instanceof InvokeInstruction call
+                            && call.name().equalsString(insteadOf) ->
+                    Optional.of(code ->
+                            code.invoke(
+                                    call.opcode(),
+                                    call.owner().asSymbol(),
+                                    callee,
+                                    call.typeSymbol(),
+                                    call.isInterface()));
+            case Swaps(var operator, var by)
+                    when element instanceof BranchInstruction branch
+                            && branch.opcode() == operator ->
+                    Optional.of(code -> code.branch(by, branch.target()));
+            case Swaps(var operator, var by)
+                    when element instanceof OperatorInstruction found
+                            && found.opcode() == operator ->
+                    Optional.of(code -> code.with(OperatorInstruction.of(by)));
+            default -> Optional.empty();
+        };
     }
 
     /// Takes the arguments off the stack, and leaves the receiver there if it will do for an
@@ -177,47 +122,6 @@ record Mutation(String type, String method, Change change) {
             case DOUBLE -> code.loadConstant((double) value);
             case FLOAT -> code.loadConstant((float) value);
             default -> code.loadConstant(value);
-        }
-    }
-
-    /// Loads the whole program once more, with changes.
-    static final class Loader extends ClassLoader {
-        private final List<Mutation> mutations;
-
-        Loader(List<Mutation> mutations) {
-            super(Mutation.class.getClassLoader());
-            this.mutations = mutations;
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            synchronized (getClassLoadingLock(name)) {
-                var loaded = findLoadedClass(name);
-                if (loaded != null) {
-                    return loaded;
-                }
-                return name.startsWith("io.faultline.")
-                        ? findClass(name)
-                        : super.loadClass(name, resolve);
-            }
-        }
-
-        @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            try (var file = getResourceAsStream(name.replace('.', '/') + ".class")) {
-                if (file == null) {
-                    throw new ClassNotFoundException(name);
-                }
-                var code = file.readAllBytes();
-                for (var mutation : mutations) {
-                    if (name.endsWith("." + mutation.type())) {
-                        code = mutation.apply(code, getParent());
-                    }
-                }
-                return defineClass(name, code, 0, code.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
         }
     }
 }

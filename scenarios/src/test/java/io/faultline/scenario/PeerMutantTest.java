@@ -6,6 +6,7 @@ import io.faultline.scenario.Mutation.Returns;
 import io.faultline.scenario.Mutation.Says;
 import io.faultline.scenario.Mutation.Skips;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,13 @@ class PeerMutantTest {
               remedy.success.rate: ["=100%"]
               catch.up.duration: ["max<5s"]
             """;
+
+    private static MutatedModel model;
+
+    @BeforeAll
+    static void prepareMutants() {
+        model = new MutatedModel(mutants().map(Mutant::mutation));
+    }
 
     /// @param trips the metric that notices it
     record Mutant(String name, Mutation mutation, String trips) {
@@ -79,7 +87,7 @@ class PeerMutantTest {
     @ParameterizedTest
     @MethodSource("mutants")
     void mutantIsNoticed(Mutant mutant) throws ReflectiveOperationException {
-        assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF, List.of(mutant.mutation())))
+        assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF, model, List.of(mutant.mutation())))
                 .anyMatch(name -> name.startsWith(mutant.trips()));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.Mutation.Returns;
 import io.faultline.scenario.Mutation.Says;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,13 @@ class RecoveryMutantTest {
               "operations.rejected{partition:P0}": ["=0"]
               "recovery.latency": ["min>9s"]
             """;
+
+    private static MutatedModel model;
+
+    @BeforeAll
+    static void prepareMutants() {
+        model = new MutatedModel(mutants().flatMap(mutant -> mutant.mutations().stream()));
+    }
 
     /// @param trips what notices it
     record Mutant(String name, List<Mutation> mutations, String... trips) {
@@ -56,7 +64,7 @@ class RecoveryMutantTest {
     @MethodSource("mutants")
     void mutantIsNoticedAndTheOriginalIsNot(Mutant mutant) throws ReflectiveOperationException {
         assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS)).isEmpty();
-        assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS, mutant.mutations()))
+        assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS, model, mutant.mutations()))
                 .containsExactlyInAnyOrder(mutant.trips());
     }
 }

@@ -35,12 +35,11 @@ class StalledDiskTest {
     @Test
     void aMutantWhoseHeartbeatsDoNotWaitGoesOnToLead() throws ReflectiveOperationException {
         assertThat(MutantTest.violated(STALL)).isEmpty();
-        assertThat(
-                        MutantTest.violated(
-                                STALL,
-                                List.of(
-                                        new Mutation("Node", "block", new Returns(0)),
-                                        new Mutation("Node", "unblock", new Returns(0)))))
+        var mutations =
+                List.of(
+                        new Mutation("Node", "block", new Returns(0)),
+                        new Mutation("Node", "unblock", new Returns(0)));
+        assertThat(MutantTest.violated(STALL, new MutatedModel(mutations.stream()), mutations))
                 .containsExactly("commit.gap max<5s");
     }
 }

@@ -46,6 +46,7 @@ class ShrinkTest {
             """
             apiVersion: faultline/v1
             name: big-one
+            about: the NAME of a SIGNATURE in a SCENARIO
             seed: 9
             topology:
               partitions: 12
@@ -281,8 +282,7 @@ class ShrinkTest {
     @Test
     void theTestHasTheScenarioAsItIsWhateverItSays() {
         var about = "the NAME of a SIGNATURE in a SCENARIO";
-        var report =
-                new ShrinkReport(shrink(parse(BIG.replace("seed: 9", "seed: 9\nabout: " + about))));
+        var report = new ShrinkReport(ofBig);
         assertThat(report.yaml()).contains(about);
         assertThat(report.test()).contains(about);
     }
