@@ -129,7 +129,6 @@ class RealCodeTest {
     }
 
     @Test
-    @Tag("slow")
     void whoForgetsItsVoteLosesWrites() {
         var forgetful = Sketch.of(Source.of(Path.of("forgotten-vote.yaml")));
         assertThat(LongStream.of(10, 18, 28).anyMatch(seed -> !forgetful.run(seed).held()))

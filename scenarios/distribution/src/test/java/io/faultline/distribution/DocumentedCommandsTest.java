@@ -3,11 +3,11 @@ package io.faultline.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,21 +38,10 @@ class DocumentedCommandsTest {
         assertThat(tar.directory(installed.toFile()).start().waitFor()).isZero();
     }
 
-    @Test
+    @ParameterizedTest
     @Execution(ExecutionMode.CONCURRENT)
-    void everyCommandOfTheReadmeEndsWithItsExitCode(@TempDir Path checkout) throws Exception {
-        runAll("README.md", checkout);
-    }
-
-    @Test
-    @Tag("slow")
-    @Tag("commands")
-    void everyCommandOfTheApplicationGuideEndsWithItsExitCode(@TempDir Path checkout)
-            throws Exception {
-        runAll("docs/guide/applications.md", checkout);
-    }
-
-    private static void runAll(String page, Path checkout) throws Exception {
+    @ValueSource(strings = {"README.md", "docs/guide/applications.md"})
+    void everyCommandEndsWithItsExitCode(String page, @TempDir Path checkout) throws Exception {
         Files.createSymbolicLink(checkout.resolve("faultline"), installed.resolve("faultline"));
         Files.createSymbolicLink(checkout.resolve("docs"), ROOT.resolve("docs"));
         var commands =
