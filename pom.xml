@@ -40,8 +40,15 @@
     <lint.phase>verify</lint.phase>
     <!-- Tests with this JUnit tag run only in a validation part. -->
     <excludedGroups>slow</excludedGroups>
-    <!-- The default tests finish before C2 compilation pays off. -->
+    <!-- Short test runs finish before C2 compilation pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
+    <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. -->
+    <test.jit.long>-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:Tier3BackEdgeThreshold=10000 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5 -XX:-UseSuperWord</test.jit.long>
+    <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.pages}</test.memory>
+    <test.pages/>
+    <!-- The profile maven-on-jdk-25 changes these two. -->
+    <toolchain.useJdk>Never</toolchain.useJdk>
+    <java.executable>java</java.executable>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -169,7 +176,7 @@
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration>
               <version>${jdk}</version>
-              <useJdk>Never</useJdk>
+              <useJdk>${toolchain.useJdk}</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -185,7 +192,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-options,-serial</arg>
             <arg>-Werror</arg>
-            <!-- javac finishes before C2 or a concurrent collector pays off. -->
+            <!-- A forked javac finishes before C2 or a concurrent collector pays off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms512m</arg>
@@ -203,7 +210,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jit} -XX:+UseParallelGC -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+          <argLine>${test.jit} ${test.memory} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
           <!-- Two classes at a time in one JVM, which compiles the hot code once for both. A test that changes what the whole JVM has, such as the locale, is @Isolated. -->
           <properties>
             <configurationParameters>
@@ -221,6 +228,29 @@
   </build>
 
   <profiles>
+    <!-- If Maven already runs on a suitable JDK, javac runs inside it and stays warm. A toolchain starts a new javac for each compilation. -->
+    <profile>
+      <id>maven-on-jdk-25</id>
+      <activation>
+        <jdk>[25.0.3,26)</jdk>
+        <property><name>!jdk</name></property>
+        <file><exists>${java.home}/bin/javac</exists></file>
+      </activation>
+      <properties>
+        <toolchain.useJdk>IfMatch</toolchain.useJdk>
+        <java.executable>${java.home}/bin/java</java.executable>
+      </properties>
+    </profile>
+    <!-- Huge pages spare the test JVMs most of their page faults. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file><exists>/sys/kernel/mm/transparent_hugepage</exists></file>
+      </activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages</test.pages>
+      </properties>
+    </profile>
     <!-- ./mvnw -Pformat rewrites the sources that verify complains about. -->
     <profile>
       <id>format</id>
@@ -238,7 +268,8 @@
       <properties>
         <excludedGroups/>
         <!-- With its default thresholds C2 took a third of the CPU time of the tests; these are ten times as high. -->
-        <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
+        <test.jit.long>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit.long>
+        <test.jit>${test.jit.long}</test.jit>
       </properties>
       <build>
         <plugins>

@@ -41,7 +41,7 @@
             <phase>${format.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -65,7 +65,7 @@
             <phase>${lint.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>

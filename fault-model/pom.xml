@@ -12,6 +12,10 @@
   <artifactId>faultline-model</artifactId>
   <description>The model of a sharded distributed system, its faults, and the runtime for unmodified applications</description>
 
+  <properties>
+    <test.jit>${test.jit.long}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId></dependency>
   </dependencies>
@@ -28,7 +32,7 @@
             <phase>process-classes</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
@@ -73,7 +77,7 @@
             <id>programs</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmx2g @target/jdk/options</argLine>
+              <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${test.memory} -Xmx2g @target/jdk/options</argLine>
               <reportsDirectory>${project.build.directory}/surefire-reports/programs</reportsDirectory>
               <!-- Such a JVM runs one simulation at a time. -->
               <forkCount>2</forkCount>

@@ -12,6 +12,10 @@
   <artifactId>faultline-scenarios</artifactId>
   <description>Scenario files, the command line, and the catalogue of scenarios</description>
 
+  <properties>
+    <test.jit>${test.jit.long}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>
@@ -72,7 +76,7 @@
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../.mvn/Commit.java</argument>
@@ -87,7 +91,7 @@
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../.mvn/ClassFiles.java</argument>

@@ -12,6 +12,10 @@
   <artifactId>faultline-kernel</artifactId>
   <description>The discrete-event kernel: virtual time, timers, random streams and traces</description>
 
+  <properties>
+    <test.jit>${test.jit.long}</test.jit>
+  </properties>
+
   <dependencies>
     <!-- Only so that the reactor builds the weaver first; nothing of it is needed at run time. -->
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-weaver</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
@@ -46,7 +50,7 @@
             <id>without-options</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmx2g</argLine>
+              <argLine>-XX:TieredStopAtLevel=1 ${test.memory} -Xmx2g</argLine>
               <reportsDirectory>${project.build.directory}/surefire-reports/without-options</reportsDirectory>
               <excludes>
                 <exclude>io/faultline/kernel/random/**</exclude>

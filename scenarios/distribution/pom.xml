@@ -39,7 +39,7 @@
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--class-path</argument>
@@ -138,7 +138,7 @@
                 <phase>pre-integration-test</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.executable}</executable>
                   <arguments>
                     <argument>WithRuntime.java</argument>
                     <argument>${project.build.directory}/${project.build.finalName}.tar.gz</argument>

@@ -115,7 +115,7 @@
             <phase>verify</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <commandlineArgs>--sun-misc-unsafe-memory-access=allow -jar ${project.build.directory}/${project.build.finalName}.jar ${benchmarks}</commandlineArgs>
             </configuration>
           </execution>

@@ -10,6 +10,7 @@
     <faultline.version>0.1.0-SNAPSHOT</faultline.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <excludedGroups>slow</excludedGroups>
   </properties>
 
   <dependencies>
@@ -45,15 +46,25 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- Optional: makes blocking events more than ten times faster. -->
+      <!-- Optional: the export makes blocking events more than ten times faster, and short tests finish before C2 compilation pays off. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- mvn -Pvalidation verify adds the tests that are tagged slow. -->
+    <profile>
+      <id>validation</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+  </profiles>
 </project>
