@@ -59,7 +59,7 @@ defects:
   - name: quartz-145
     scenario: ../../docs/examples/applications/quartz/quartz.yaml
     control: { release: 2.3.2 }
-    check: "no printed {line: /trigger is BLOCKED/} between 70.000s and 80.000s"
+    check: "no printed {line: /trigger is BLOCKED/}"
     report: https://github.com/quartz-scheduler/quartz/issues/145
   - name: kafka-17754
     scenario: ../../docs/examples/applications/kafka-transactions/kafka-transactions.yaml

@@ -1,13 +1,11 @@
 package io.faultline.benchmark;
 
-import io.faultline.scenario.campaign.Fields;
-import io.faultline.scenario.campaign.Seeds;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoublePredicate;
 
 /// Searches for one known defect with the command line of one build.
 ///
@@ -34,83 +32,59 @@ record DefectSearch(
                                 scenario.toString(),
                                 "--set=limits.events=" + WARM_UP_EVENTS,
                                 "--out=" + results),
-                        Double.POSITIVE_INFINITY,
+                        _ -> false,
                         results);
         if (run.exitCode() > LAST_VERDICT) {
             throw new IOException(scenario + " does not run:\n" + run.output());
         }
     }
 
-    /// Searches until a failure is the defect. After any other failure, the search is resumed.
+    /// Searches until a failure is the defect. If the control fails too, the search is resumed.
     Trial trial(long firstSeed, double cap) throws IOException, InterruptedException {
         var results = directory.resolve(Long.toString(firstSeed));
+        var watch = new RunWatch(results.resolve("runs.ndjson"), defect.check().orElse(""));
         double cpuSeconds = 0;
         int controlFailures = 0;
-        int otherFailures = 0;
         while (true) {
-            int failures = controlFailures + otherFailures;
-            var search = faultline(search(firstSeed, failures, results), cap - cpuSeconds, results);
+            double left = cap - cpuSeconds;
+            var search =
+                    faultline(
+                            search(firstSeed, controlFailures > 0, results),
+                            seconds -> seconds >= left || watch.advance(),
+                            results);
+            if (!search.wasStopped()) {
+                throw new IOException(
+                        "the search of %s ended early:%n%s"
+                                .formatted(defect.name(), search.output()));
+            }
             cpuSeconds += search.cpuSeconds();
-            if (search.wasStopped()) {
-                return new Trial(cap, finishedRuns(results), false, controlFailures, otherFailures);
+            boolean isCapped = search.cpuSeconds() >= left;
+            if (isCapped || controlPasses(watch.seed(), results)) {
+                return new Trial(
+                        isCapped ? cap : cpuSeconds,
+                        watch.runs(),
+                        !isCapped,
+                        controlFailures,
+                        watch.otherFailures());
             }
-            var summary = summary(search, failures, results);
-            long seeds = summary.fields("runs").number("all");
-            long seed = firstSeed + seeds - 1;
-            if (!violatesTheCheck(summary, seed)) {
-                otherFailures++;
-            } else if (controlPasses(seed, results)) {
-                return new Trial(cpuSeconds, seeds, true, controlFailures, otherFailures);
-            } else {
-                controlFailures++;
-            }
+            controlFailures++;
         }
     }
 
-    private List<String> search(long firstSeed, int failures, Path results) {
+    private List<String> search(long firstSeed, boolean isResumed, Path results) {
         var arguments =
                 new ArrayList<>(
                         List.of(
                                 "search",
                                 scenario.toString(),
                                 "--seeds=" + firstSeed + ".." + (firstSeed + SEEDS_PER_RANGE - 1),
-                                "--stop-on=" + (failures + 1),
                                 "--jobs=1",
                                 "--recheck=0%",
-                                (failures == 0 ? "--out=" : "--resume=") + results));
+                                (isResumed ? "--resume=" : "--out=") + results));
         if (guided) {
             arguments.add("--guided");
         }
         return arguments;
-    }
-
-    /// A search that was stopped has no summary.
-    private static long finishedRuns(Path results) throws IOException {
-        var log = results.resolve("runs.ndjson");
-        return Files.exists(log) ? Files.readAllLines(log).size() : 0;
-    }
-
-    private Fields summary(MeteredProcess search, int earlierFailures, Path results)
-            throws IOException {
-        var file = results.resolve("summary.json");
-        if (Files.exists(file)) {
-            var summary = Fields.read(Files.readString(file));
-            if (summary.fields("runs").number("failed") > earlierFailures) {
-                return summary;
-            }
-        }
-        throw new IOException(
-                "the search of %s ended without a failure:%n%s"
-                        .formatted(defect.name(), search.output()));
-    }
-
-    private boolean violatesTheCheck(Fields summary, long seed) {
-        return summary.list("groups").stream()
-                .map(Fields.class::cast)
-                .filter(group -> Seeds.parse(group.text("seeds")).contains(seed))
-                .filter(group -> group.number("exitCode") <= LAST_VERDICT)
-                .map(group -> group.fields("findings").values())
-                .anyMatch(findings -> defect.check().map(findings::containsKey).orElse(true));
     }
 
     private boolean controlPasses(long seed, Path search) throws IOException, InterruptedException {
@@ -122,7 +96,7 @@ record DefectSearch(
             arguments.addAll(List.of(scenario.toString(), "--seed=" + seed));
         }
         defect.control().forEach((key, value) -> arguments.add("--set=" + key + "=" + value));
-        var run = faultline(arguments, Double.POSITIVE_INFINITY, results);
+        var run = faultline(arguments, _ -> false, results);
         if (run.exitCode() > LAST_VERDICT) {
             System.out.printf("%s: the control does not run:%n%s", defect.name(), run.output());
         } else if (run.exitCode() != 0) {
@@ -133,11 +107,11 @@ record DefectSearch(
         return run.exitCode() == 0;
     }
 
-    private MeteredProcess faultline(List<String> arguments, double limit, Path results)
+    private MeteredProcess faultline(List<String> arguments, DoublePredicate isDone, Path results)
             throws IOException, InterruptedException {
         var command = new ArrayList<>(arguments);
         command.addFirst(launcher.toAbsolutePath().toString());
         return MeteredProcess.run(
-                command, limit, results.resolveSibling(results.getFileName() + ".txt"));
+                command, isDone, results.resolveSibling(results.getFileName() + ".txt"));
     }
 }

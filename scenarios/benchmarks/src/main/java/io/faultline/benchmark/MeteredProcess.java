@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoublePredicate;
 import java.util.stream.Stream;
 
 /// A finished command, with the CPU time of its process and all descendants.
@@ -15,19 +16,20 @@ import java.util.stream.Stream;
 /// The times are sampled, because the kernel credits a process only with the children that it has
 /// waited for, and worker JVMs end after their parent. Each process may thus lack its last 100 ms.
 ///
-/// @param wasStopped whether it reached its limit
+/// @param wasStopped whether it was stopped before its end; the CPU time is that until then
 /// @param output its standard output and error
 record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, String output) {
 
     private static final long SAMPLE_MILLIS = 100;
 
-    /// How long a stopped command has to remove its temporary files.
-    private static final long GRACE_MILLIS = 500;
+    /// How long a stopped command has to write its results.
+    private static final long GRACE_MILLIS = 30_000;
 
-    /// Runs a command to its end, or until it has used the given CPU time.
+    /// Runs a command to its end, or until a condition holds.
     ///
+    /// @param isDone is asked periodically, with the CPU seconds so far
     /// @param log the file that receives its output
-    static MeteredProcess run(List<String> command, double limitSeconds, Path log)
+    static MeteredProcess run(List<String> command, DoublePredicate isDone, Path log)
             throws IOException, InterruptedException {
         var process =
                 new ProcessBuilder(command)
@@ -36,16 +38,17 @@ record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, Strin
                         .start();
         var times = new HashMap<ProcessHandle, Duration>();
         double seconds = 0;
+        boolean wasStopped = false;
         try {
-            while (seconds < limitSeconds
-                    && !process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+            while (!wasStopped && !process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
                 seconds = sample(process, times);
+                wasStopped = isDone.test(seconds);
             }
         } finally {
             stop(process);
         }
         return new MeteredProcess(
-                process.waitFor(), seconds, seconds >= limitSeconds, Files.readString(log));
+                process.waitFor(), seconds, wasStopped, Files.readString(log));
     }
 
     private static double sample(Process process, Map<ProcessHandle, Duration> times) {

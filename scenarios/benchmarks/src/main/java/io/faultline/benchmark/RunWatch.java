@@ -1,0 +1,80 @@
+package io.faultline.benchmark;
+
+import io.faultline.scenario.campaign.Fields;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/// Follows the `runs.ndjson` of a running search, and looks for failures of one check.
+final class RunWatch {
+
+    /// The exit codes of violated checks.
+    private static final Set<Long> VIOLATIONS = Set.of(1L, 3L, 4L);
+
+    private static final Set<Long> NO_FAILURES = Set.of(0L, 2L);
+
+    private final Path log;
+    private final String check;
+    private long position;
+    private long runs;
+    private long seed;
+    private int otherFailures;
+
+    /// @param check part of the signature of the failures to look for
+    RunWatch(Path log, String check) {
+        this.log = log;
+        this.check = check;
+    }
+
+    /// Reads the runs that have finished since the last call, up to the next matching failure.
+    ///
+    /// @return whether there is such a failure
+    boolean advance() {
+        var bytes = unread();
+        int start = 0;
+        for (int end = 0; end < bytes.length; end++) {
+            if (bytes[end] == '\n') {
+                var run = Fields.read(new String(bytes, start, end - start, StandardCharsets.UTF_8));
+                position += end + 1 - start;
+                start = end + 1;
+                runs++;
+                long exitCode = run.number("exitCode");
+                if (VIOLATIONS.contains(exitCode) && run.text("signature").contains(check)) {
+                    seed = run.number("seed");
+                    return true;
+                }
+                otherFailures += NO_FAILURES.contains(exitCode) ? 0 : 1;
+            }
+        }
+        return false;
+    }
+
+    private byte[] unread() {
+        if (Files.notExists(log)) {
+            return new byte[0];
+        }
+        try (var in = Files.newInputStream(log)) {
+            in.skipNBytes(position);
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The seed of the latest matching failure.
+    long seed() {
+        return seed;
+    }
+
+    long runs() {
+        return runs;
+    }
+
+    int otherFailures() {
+        return otherFailures;
+    }
+}
