@@ -4,24 +4,51 @@ import io.faultline.jdk.InPlaceOf;
 
 import java.util.List;
 
-/// The proxy classes of programs, which are numbered in each of them.
+/// Names the proxy classes of programs. Each process numbers its own.
+///
+/// The proxies of the JDK's class loaders are shared by all processes and runs, so their names must
+/// not depend on which process asked first, or in which order.
 public final class ProgramProxies {
+
+    /// Above the number of proxies that any process defines.
+    private static final long FIRST_SHARED = 1_000_000;
 
     private ProgramProxies() {}
 
+    private static boolean isShared(ClassLoader loader) {
+        return loader == null || loader == ClassLoader.getPlatformClassLoader();
+    }
+
+    /// The module of shared proxies is `jdk.proxy0`; the JDK counts from 1.
+    @InPlaceOf(Proxy.ProxyBuilder.class)
+    public static Module getDynamicModule(ClassLoader loader) {
+        if (!isShared(loader)) {
+            return Proxy.ProxyBuilder.getDynamicModule(loader);
+        }
+        ProgramThreads.initialise();
+        int count = Proxy.ProxyBuilder.counter.getAndSet(-1);
+        try {
+            return Proxy.ProxyBuilder.getDynamicModule(loader);
+        } finally {
+            Proxy.ProxyBuilder.counter.set(count);
+            ProgramThreads.initialised();
+        }
+    }
+
+    /// The number of a shared proxy is a hash of its interfaces.
     @InPlaceOf(Proxy.ProxyBuilder.class)
     public static Class<?> defineProxyClass(
             Proxy.ProxyBuilder.ProxyClassContext context, List<Class<?>> interfaces) {
-        var loader = context.module().getClassLoader();
-        if (loader != null && loader != ClassLoader.getPlatformClassLoader()) {
+        if (!isShared(context.module().getClassLoader())) {
             return Proxy.ProxyBuilder.defineProxyClass(context, interfaces);
         }
-        // For interfaces of the JDK alone: such a class is for all programs, as if it were of the
-        // JDK.
         ProgramThreads.initialise();
+        long number = FIRST_SHARED + Integer.toUnsignedLong(interfaces.toString().hashCode());
+        long next = Proxy.ProxyBuilder.nextUniqueNumber.getAndSet(number);
         try {
             return Proxy.ProxyBuilder.defineProxyClass(context, interfaces);
         } finally {
+            Proxy.ProxyBuilder.nextUniqueNumber.set(next);
             ProgramThreads.initialised();
         }
     }

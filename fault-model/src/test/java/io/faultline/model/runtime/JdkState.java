@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.URI;
@@ -53,6 +54,8 @@ public final class JdkState {
         // First, since the initialiser of ProcessHandle draws a random number.
         print("random pid", () -> ProcessHandle.current().pid());
         print("random draw", () -> ThreadLocalRandom.current().nextLong());
+        print("shared proxy", () -> proxyOf(Connection.class).getPackageName());
+        print("shared proxy class", () -> proxyOf(Connection.class).getName());
         services(args[0]);
         security(args[0], args[1]);
         logging(args[0]);
@@ -75,6 +78,12 @@ public final class JdkState {
 
     private static void print(String what, Callable<Object> value) throws Exception {
         System.out.println(what + ": " + value.call());
+    }
+
+    private static Class<?> proxyOf(Class<?> type) {
+        return Proxy.newProxyInstance(
+                        type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> null)
+                .getClass();
     }
 
     private static void services(String user) throws Exception {

@@ -89,6 +89,7 @@ class ProcessIsolationTest {
                         assertThat(values(lines, what))
                                 .as("%s in %s", what, lines)
                                 .containsExactly(value, value, value));
+        assertThat(values(lines, "shared proxy")).containsOnly("jdk.proxy0");
         assertThat(values(lines, "own finder")).containsExactly("true", "false", "true");
         assertThat(values(lines, "jaas")).containsExactly("alice", "bob", "alice");
         assertThat(values(lines, "level 850")).containsExactly("alice", "bob", "alice");
