@@ -583,8 +583,8 @@ defects:
       - during: 59892ms..67392ms
         isolation: { nodes: [zk3], direction: out }
     explained: |
-      63.304s  fault 0 begins: isolation of zk1
-      69.892s  fault 1 begins: isolation of zk3
+      63.304s  fault 0 begins: outbound isolation of zk1
+      69.892s  fault 1 begins: outbound isolation of zk3
       └─ 158.000s  1 × printed {line: leads} between 158.000s and 159.000s  (also requires fault 0)
     rare: |
       ZooKeeper must be unreachable for the length of the session timeout, and the client must reconnect before the old
@@ -662,7 +662,7 @@ defects:
       - during: 25ms..24985ms
         network-split: { groups: [[raft1], [raft3]], oneWay: true }
     explained: |
-      2.025s  fault 0 begins: network-split
+      2.025s  fault 0 begins: one-way network-split
       └─ 57.000s  printed {line: committed} by raft1 between 49.000s and 57.000s
     rare: The members' random addresses decide who coordinates the merged view.
     helped: No release has a fix. As a control, a member without a leader starts an election after a timeout.
