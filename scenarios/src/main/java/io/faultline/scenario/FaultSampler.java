@@ -13,6 +13,7 @@ import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.Mode;
 import io.faultline.model.fault.NamedRole;
 import io.faultline.model.fault.Selector;
+import io.faultline.model.fault.SlowDisk;
 import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Names;
 
@@ -31,6 +32,8 @@ public final class FaultSampler {
                     ConnectionReset.class,
                     ConnectionBlackhole.class,
                     ConnectionDelay.class);
+
+    private static final double SLOWER = 1000;
 
     private final Scenario scenario;
     private final Swarm swarm;
@@ -113,6 +116,14 @@ public final class FaultSampler {
     public Optional<Fault> sample(
             String kind, List<NodeId> victims, double strength, RandomStream random) {
         return new Draw(scenario, strength * swarm.strength().value(), random)
-                .fault(Names.kinds(Fault.class).get(kind), victims);
+                .fault(Names.kinds(Fault.class).get(kind), victims)
+                .map(it -> it instanceof SlowDisk slow ? slower(slow, random) : it);
+    }
+
+    /// A swarm's factors leave an fsync within milliseconds, where no other fault or timeout hits
+    /// it.
+    private static Fault slower(SlowDisk slow, RandomStream random) {
+        double factor = slow.factor() * StrictMath.pow(SLOWER, random.nextUniform());
+        return new SlowDisk(slow.nodes(), StrictMath.ceil(factor));
     }
 }

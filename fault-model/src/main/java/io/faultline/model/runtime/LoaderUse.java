@@ -80,7 +80,7 @@ final class LoaderUse implements ClassReuse {
         }
         process = null;
         if (otherClasses > ownClasses) {
-            slot.giveUp(); // Those classes would pay for guards, but are defined anew each time.
+            slot.giveUp(); // Those classes would pay for guards, but are redefined each time.
             return false;
         }
         otherClasses = 0;

@@ -21,7 +21,8 @@ public record DefectSuite(@Setting("the defects") List<Entry> defects) {
             @Setting("a scenario with random faults, relative to the suite's file") String scenario,
             @Setting("the settings that select the fixed release or configuration")
                     Map<String, String> control,
-            @Setting("the check that the defect violates first; default: any") Optional<String> check,
+            @Setting("the check that the defect violates first; default: any")
+                    Optional<String> check,
             @Setting("the URL of the public report") String report) {}
 
     static DefectSuite read(Path file) throws IOException {

@@ -47,8 +47,7 @@ record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, Strin
         } finally {
             stop(process);
         }
-        return new MeteredProcess(
-                process.waitFor(), seconds, wasStopped, Files.readString(log));
+        return new MeteredProcess(process.waitFor(), seconds, wasStopped, Files.readString(log));
     }
 
     private static double sample(Process process, Map<ProcessHandle, Duration> times) {

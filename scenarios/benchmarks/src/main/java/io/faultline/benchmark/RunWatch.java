@@ -38,7 +38,8 @@ final class RunWatch {
         int start = 0;
         for (int end = 0; end < bytes.length; end++) {
             if (bytes[end] == '\n') {
-                var run = Fields.read(new String(bytes, start, end - start, StandardCharsets.UTF_8));
+                var run =
+                        Fields.read(new String(bytes, start, end - start, StandardCharsets.UTF_8));
                 position += end + 1 - start;
                 start = end + 1;
                 runs++;

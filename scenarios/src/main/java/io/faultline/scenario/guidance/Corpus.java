@@ -80,6 +80,16 @@ final class Corpus {
         return List.copyOf(triggers.get(trigger).hosts);
     }
 
+    /// The hosts that are known to write files.
+    List<String> hostsWithFiles() {
+        return triggers.entrySet().stream()
+                .filter(it -> it.getKey().source().isOfFiles())
+                .flatMap(it -> it.getValue().hosts.stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     boolean isScarce(Trigger trigger) {
         return triggers.get(trigger).isScarce();
     }

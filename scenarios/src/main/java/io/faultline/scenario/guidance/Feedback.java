@@ -126,7 +126,7 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
             return sample;
         }
 
-        /// At most so many items, at equal distances.
+        /// Up to `most` items, at equal distances.
         private static <T> List<T> spread(List<T> items, int most) {
             int count = Math.min(most, items.size());
             var chosen = new ArrayList<T>();

@@ -24,6 +24,13 @@ public final class Guide {
     /// The fraction of new plans with idle periods and bursts.
     private static final double VARIED_LOAD = 0.3;
 
+    /// The fraction of plans that end with a restart. A restart reveals damaged files, but it also
+    /// ends hangs.
+    private static final double FINAL_RESTART = 0.3;
+
+    /// The fraction of plans at the fastest tempo in which most faults are aimed.
+    private static final double MOSTLY_AIMED = 0.8;
+
     /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
     /// start within this time after its moment, and times no new ones there.
     private static final Duration LOOKAHEAD = Duration.ofMillis(1001);
@@ -74,7 +81,7 @@ public final class Guide {
             return variation(branch.get(), pace, dice);
         }
         var builder = new PlanBuilder(sampler, 0, chaos, pace, dice);
-        fill(builder, sampler.limit(), dice);
+        fill(builder, sampler.limit(), pace, dice);
         boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD);
         return new GuidedPlan(seed, variesLoad, sampler.ownFaults(seed), builder.faults());
     }
@@ -87,7 +94,7 @@ public final class Guide {
         int slots = earliest < chaos.toMillis() ? sampler.limit() - faults.size() - 1 : 0;
         var builder = new PlanBuilder(sampler, earliest, chaos, pace, dice);
         builder.addAimed(moment.trigger(), moment.host(), moment.at().toMillis(), slots == 0);
-        fill(builder, slots, dice);
+        fill(builder, slots, pace, dice);
         faults.addAll(builder.faults());
         return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.own(), faults);
     }
@@ -103,14 +110,21 @@ public final class Guide {
         return faults.subList(0, count);
     }
 
-    /// Adds up to so many faults. Fewer than half of them are aimed.
-    private void fill(PlanBuilder builder, int slots, Dice dice) {
+    /// Adds up to `slots` faults. Short faults leave room for more aimed ones.
+    private void fill(PlanBuilder builder, int slots, double pace, Dice dice) {
+        boolean restarts =
+                slots > 2
+                        && dice.chance(FINAL_RESTART)
+                        && builder.addRestart(corpus.hostsWithFiles());
+        int left = restarts ? slots - 1 : slots;
+        boolean isMostlyAimed = dice.chance(MOSTLY_AIMED * (1 - pace));
+        double share = isMostlyAimed ? dice.uniform(0.5, 0.9) : dice.uniform(0.1, 0.45);
         var triggers =
                 Stream.generate(() -> corpus.chooseTrigger(dice))
-                        .limit(Math.round(slots * dice.uniform(0.1, 0.45)))
+                        .limit(Math.clamp(Math.round(left * share), 0, Math.max(0, left - 1)))
                         .flatMap(Optional::stream)
                         .toList();
-        builder.addTimed(slots - triggers.size());
+        builder.addTimed(left - triggers.size());
         for (var trigger : triggers) {
             builder.addAimed(trigger, corpus.hosts(trigger), corpus.isScarce(trigger));
         }

@@ -92,6 +92,24 @@ final class PlanBuilder {
         return faults.stream().sorted(Comparator.comparing(PlannedFault::earliest)).toList();
     }
 
+    /// Kills those of these hosts that are targets, shortly before the end of chaos.
+    ///
+    /// @return whether the swarm allows that
+    boolean addRestart(List<String> hosts) {
+        var victims = sampler.targets().stream().filter(it -> hosts.contains(it.name())).toList();
+        long start = chaos - 1 - chaos / 200;
+        if (victims.isEmpty() || lethalKinds().isEmpty() || start < earliest) {
+            return false;
+        }
+        return fault(victims, lethalKinds())
+                .map(it -> faults.add(new PlannedFault(new During(span(start, chaos)), it)))
+                .isPresent();
+    }
+
+    private List<String> lethalKinds() {
+        return sampler.kinds().stream().filter(FaultSampler::isLethal).toList();
+    }
+
     /// Adds up to `slots` timed faults. They repeat if the load needs more than that.
     void addTimed(int slots) {
         long left = chaos - earliest;
@@ -212,7 +230,7 @@ final class PlanBuilder {
             addAimed(trigger, dice.any(hosts), earliest, false);
             return;
         }
-        if (strikes.isEmpty() || dice.chance(0.3)) {
+        if (strikes.isEmpty() || dice.chance(0.5)) {
             addAimed(
                     trigger,
                     dice.any(hosts),
@@ -234,13 +252,13 @@ final class PlanBuilder {
     /// @param mustTakeEffect whether it has to be an immediate outage of named hosts
     void addAimed(Trigger trigger, String host, long from, boolean mustTakeEffect) {
         int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
-        var victims = victims(new NodeId(host));
-        var delay = mustTakeEffect ? new Constant(0) : delay();
-        fault(victims, kindsFor(trigger, mustTakeEffect))
-                .map(it ->
-                        mustTakeEffect || victims.contains(new NodeId(host))
-                                ? it
-                                : perhapsAtRole(it))
+        var own = new NodeId(host);
+        boolean isCrashPoint = isCrashPoint(trigger, own);
+        var victims = isCrashPoint ? List.of(own) : victims(own);
+        var delay = mustTakeEffect || isCrashPoint ? new Constant(0) : delay();
+        var choices = mustTakeEffect || dice.chance(0.6) ? preferOutages(kinds) : kinds;
+        fault(victims, isCrashPoint ? lethalKinds() : choices)
+                .map(it -> mustTakeEffect || victims.contains(own) ? it : perhapsAtRole(it))
                 .ifPresent(fault ->
                         faults.add(
                                 new PlannedFault(
@@ -252,13 +270,12 @@ final class PlanBuilder {
                                         fault)));
     }
 
-    /// A file operation is fragile mostly if a process dies there, even in a plan without kills.
-    private List<String> kindsFor(Trigger trigger, boolean needsOutage) {
-        var lethal = sampler.kinds().stream().filter(FaultSampler::isLethal).toList();
-        if (trigger.source().isOfFiles() && !lethal.isEmpty() && dice.chance(0.6)) {
-            return lethal;
-        }
-        return needsOutage || dice.chance(0.6) ? preferOutages(kinds) : kinds;
+    /// Whether the host is killed exactly at the trigger, even in a plan without other kills. That
+    /// is the hardest test of a file operation.
+    private boolean isCrashPoint(Trigger trigger, NodeId host) {
+        return sampler.targets().contains(host)
+                && !lethalKinds().isEmpty()
+                && dice.chance(trigger.source().isOfFiles() ? 0.6 : 0.2);
     }
 
     /// The host of the trigger, another one, or occasionally all.

@@ -3,12 +3,18 @@ package io.faultline.scenario.guidance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Isolation;
+import io.faultline.model.fault.Kill;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.fault.SlowDisk;
 import io.faultline.scenario.After;
+import io.faultline.scenario.During;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.format.Span;
 import io.faultline.scenario.guidance.Feedback.Moment;
 
 import org.junit.jupiter.api.Test;
@@ -114,6 +120,27 @@ class GuideTest {
                 .filteredOn(After.class::isInstance)
                 .extracting(it -> ((After) it).pattern().name())
                 .containsOnly("printed", "fsync-started", "port-opened");
+    }
+
+    @Test
+    void somePlansEndWithARestartOfTheHostsThatWriteFiles() {
+        var plans = plans(parse(Map.of("swarm.kinds", "[kill, pause]")));
+        var restart =
+                new PlannedFault(
+                        new During(new Span(Duration.ofMillis(59_699), Duration.ofMinutes(1))),
+                        new Kill(Selector.of(new NodeId("host2"))));
+
+        assertThat(plans)
+                .extracting(it -> it.generated().contains(restart))
+                .containsOnly(true, false);
+    }
+
+    @Test
+    void aSlowDiskMayStretchAnFsyncToSeconds() {
+        assertThat(generated(Map.of("swarm.kinds", "[slow-disk]")))
+                .extracting(it -> ((SlowDisk) it.fault()).factor())
+                .anyMatch(it -> it < 20)
+                .anyMatch(it -> it > 1000);
     }
 
     @Test

@@ -1,0 +1,98 @@
+package io.faultline.scenario.guidance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.LongStream;
+
+class PrefixReplayTest {
+
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: prefix
+            programs:
+              host: { main: "%s", replicas: 2 }
+            phases: { warmup: 0s, chaos: 20s, quiet: 1s }
+            swarm: { faults: 8, kinds: [kill, pause, slow-disk] }
+            """
+                    .formatted(Program.class.getName().replace("$", "$$"));
+
+    /// Its output depends on all its random numbers, and on the time of each fsync.
+    static class Program {
+
+        public static void main(String[] args) throws IOException, InterruptedException {
+            try (var log = new FileOutputStream("log", true)) {
+                for (int i = 0; i < 100; i++) {
+                    Thread.sleep(ThreadLocalRandom.current().nextInt(200, 600));
+                    log.write(i);
+                    log.getFD().sync();
+                    System.out.println("synced at " + System.nanoTime());
+                }
+            }
+        }
+    }
+
+    private static Trace trace(Scenario scenario, GuidedPlan plan) {
+        return Run.of(plan.applyTo(scenario), "", "").result().trace();
+    }
+
+    private static List<String> output(Trace trace, Duration until) {
+        var lines = new ArrayList<String>();
+        for (var entry : trace.only(Printed.class)) {
+            if (entry.time().nanos() < until.toNanos()) {
+                lines.add(entry.actor() + " " + entry.what());
+            }
+        }
+        return lines;
+    }
+
+    @Test
+    void aVariationRepeatsTheRunOfItsParentUntilItsFirstNewFault() {
+        var scenario = new ScenarioParser().parse(new Source("prefix", SCENARIO), Map.of());
+        var guide = new Guide(scenario);
+        var parent = guide.plan(1);
+        var original = trace(scenario, parent);
+        guide.learn(Optional.of(parent), Feedback.of(original, scenario.phases()));
+        var variations =
+                LongStream.rangeClosed(2, 100)
+                        .mapToObj(guide::plan)
+                        .filter(it -> it.seed() == parent.seed())
+                        .limit(5)
+                        .toList();
+
+        assertThat(variations)
+                .hasSize(5)
+                .allSatisfy(variation -> {
+                    var branch =
+                            variation.generated().stream()
+                                    .filter(it -> !parent.generated().contains(it))
+                                    .map(PlannedFault::earliest)
+                                    .min(Duration::compareTo)
+                                    .orElseThrow();
+                    var varied = trace(scenario, variation);
+                    assertThat(output(varied, branch))
+                            .isNotEmpty()
+                            .isEqualTo(output(original, branch));
+                    assertThat(output(varied, Duration.ofMinutes(1)))
+                            .isNotEqualTo(output(original, Duration.ofMinutes(1)));
+                });
+    }
+}
