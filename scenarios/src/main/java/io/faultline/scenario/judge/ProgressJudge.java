@@ -11,6 +11,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.OptionalLimit;
@@ -31,8 +32,8 @@ import java.util.stream.Collectors;
 /// Checks that every client that makes calls gets a response within a bound while no fault is
 /// active.
 ///
-/// Without `expect.progress`, this check never makes a run inconclusive: a wait that the run is too
-/// short to decide is reported as a finding.
+/// Without `expect.progress`, a wait that the run is too short to decide is reported as a finding.
+/// It makes the run inconclusive only with `--strict`.
 public final class ProgressJudge {
 
     static final String NAME = "clients make progress";
@@ -112,7 +113,8 @@ public final class ProgressJudge {
         }
         var doubt = doubt(kinds);
         var held = doubt.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
-        if (held.isPresent() || configured.isEmpty()) {
+        boolean isStrict = scenario.expect().never().contains(Judge.ANYTHING);
+        if (held.isPresent() || configured.isEmpty() && !(isStrict && found().isPresent())) {
             return held.or(() -> isComplete ? readsHeld() : Optional.empty());
         }
         return Optional.of(

@@ -82,7 +82,10 @@ final class SilentClients {
     }
 
     private Stream<Lull> lulls() {
-        return series.stream().filter(it -> !mayBlock(it)).map(this::lull).filter(this::isUnusual);
+        return series.stream()
+                .filter(it -> !mayBlock(it) && !holdsLock(it))
+                .map(this::lull)
+                .filter(this::isUnusual);
     }
 
     /// Whether a series waits for an item or a lock; [RecoveryEvidence] decides such calls.
@@ -92,11 +95,17 @@ final class SilentClients {
                 && (last.kind() == Operation.TAKE || last.kind() == Operation.ACQUIRE);
     }
 
+    /// Whether the last call of a series was granted a lock, which a leader keeps.
+    private static boolean holdsLock(CallSeries calls) {
+        var last = calls.attempts().getLast();
+        return last.call().kind() == Operation.ACQUIRE && last.ending() == Ending.SUCCEEDED;
+    }
+
     private Lull lull(CallSeries calls) {
         boolean isDone =
                 declared.contains(calls.client())
                         || disruptions.hasFinished(calls.client())
-                        || of(calls.client()).anyMatch(it -> follows(it, calls));
+                        || of(calls.client()).anyMatch(it -> follows(it, calls) || mayBlock(it));
         long until = isDone ? Math.min(lastCall(calls), period.to()) : period.to();
         return new Lull(calls, new Interval(calls.lastResponse(period.to()), until));
     }

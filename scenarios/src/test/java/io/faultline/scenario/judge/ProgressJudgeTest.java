@@ -328,6 +328,20 @@ class ProgressJudgeTest {
     }
 
     @Test
+    void aRunThatForbidsAnythingIsInconclusiveIfAClientMayBeStuck() {
+        var strict = scenario("{ never: [anything] }");
+        var story = afterFault().writes(12, 13, OK);
+        assertThat(story.check(strict, 60).judge(true).map(Judgement::answer))
+                .contains(Answer.INCONCLUSIVE);
+        assertThat(
+                        story.finishes("client", 14)
+                                .check(strict, 60)
+                                .judge(true)
+                                .map(Judgement::answer))
+                .contains(Answer.HELD);
+    }
+
+    @Test
     void oneSuccessDoesNotOutweighAShortRunsLastSeconds() {
         assertThat(afterFault().writes(12, 13, OK).answer(18)).isEmpty();
         assertThat(afterFault().writes(12, 13, OK).call("client", 13, "write x 2").answer(18))
@@ -529,7 +543,19 @@ class ProgressJudgeTest {
     void aSuccessOnAnyLockShowsThatAClientHasRecovered() {
         var story = afterFault().writes(12, 60, OK).calls(1, 2, "acquire a", OK);
         assertThat(story.answer(60)).isEmpty();
-        assertThat(story.calls(59, 60, "acquire b", OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.calls(20, 21, "acquire b", OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void aWorkerThatWaitsForItsNextItemNeedNotWrite() {
+        var story =
+                afterFault()
+                        .call("producer", 12, 12.5, "add q a", OK)
+                        .finishes("producer", 13)
+                        .call("client", 13, 14, "take q", "returned a")
+                        .writes(14, 15, OK)
+                        .call("client", 15, "take q");
+        assertThat(story.answer(60)).contains(Answer.HELD);
     }
 
     @Test
