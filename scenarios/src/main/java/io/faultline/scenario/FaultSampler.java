@@ -122,8 +122,10 @@ public final class FaultSampler {
 
     /// A swarm's factors leave an fsync within milliseconds, where no other fault or timeout hits
     /// it.
-    private static Fault slower(SlowDisk slow, RandomStream random) {
-        double factor = slow.factor() * StrictMath.pow(SLOWER, random.nextUniform());
+    private Fault slower(SlowDisk slow, RandomStream random) {
+        double factor =
+                slow.factor()
+                        * StrictMath.pow(SLOWER, swarm.strength().value() * random.nextUniform());
         return new SlowDisk(slow.nodes(), StrictMath.ceil(factor));
     }
 }
