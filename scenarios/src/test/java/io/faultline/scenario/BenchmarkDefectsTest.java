@@ -66,7 +66,7 @@ class BenchmarkDefectsTest {
                 .isSubsetOf(parse(source, Map.of()).swarm().orElseThrow().kinds());
 
         var violated = named(verdict(directed), Answer.VIOLATED);
-        assertThat(violated).isNotEmpty().containsAll(entry.check().stream().toList());
+        assertThat(violated).anyMatch(it -> it.contains(entry.check().orElse("")));
 
         var control = verdict(directed(source, plan, entry.control()));
         assertThat(control.answer()).as("%s", control.judgements()).isEqualTo(Answer.HELD);

@@ -68,6 +68,7 @@ record DefectSearch(
                         watch.otherFailures());
             }
             controlFailures++;
+            watch.rewind();
         }
     }
 

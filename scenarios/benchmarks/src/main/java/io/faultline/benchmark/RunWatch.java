@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Set;
 
 /// Follows the `runs.ndjson` of a running search, and looks for failures of one check.
@@ -19,8 +20,8 @@ final class RunWatch {
 
     private final Path log;
     private final String check;
+    private final Set<Long> seen = new HashSet<>();
     private long position;
-    private long runs;
     private long seed;
     private int otherFailures;
 
@@ -42,7 +43,9 @@ final class RunWatch {
                         Fields.read(new String(bytes, start, end - start, StandardCharsets.UTF_8));
                 position += end + 1 - start;
                 start = end + 1;
-                runs++;
+                if (!seen.add(run.number("seed"))) {
+                    continue;
+                }
                 long exitCode = run.number("exitCode");
                 if (VIOLATIONS.contains(exitCode) && run.text("signature").contains(check)) {
                     seed = run.number("seed");
@@ -52,6 +55,11 @@ final class RunWatch {
             }
         }
         return false;
+    }
+
+    /// Reads the file from its start again, because a resumed search may rewrite it.
+    void rewind() {
+        position = 0;
     }
 
     private byte[] unread() {
@@ -72,7 +80,7 @@ final class RunWatch {
     }
 
     long runs() {
-        return runs;
+        return seen.size();
     }
 
     int otherFailures() {
