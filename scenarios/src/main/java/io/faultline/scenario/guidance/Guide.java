@@ -28,7 +28,8 @@ public final class Guide {
     /// ends hangs.
     private static final double FINAL_RESTART = 0.3;
 
-    /// The fraction of plans at the fastest tempo in which most faults are aimed.
+    /// The fraction of plans at the fastest tempo in which most faults are aimed. Without files
+    /// there are few crash points, and timed faults find more.
     private static final double MOSTLY_AIMED = 0.8;
 
     /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
@@ -80,7 +81,7 @@ public final class Guide {
         if (branch.isPresent()) {
             return variation(branch.get(), pace, dice);
         }
-        var builder = new PlanBuilder(sampler, 0, chaos, pace, dice);
+        var builder = new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaos, pace, dice);
         fill(builder, sampler.limit(), pace, dice);
         boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD);
         return new GuidedPlan(seed, variesLoad, sampler.ownFaults(seed), builder.faults());
@@ -92,7 +93,8 @@ public final class Guide {
         var faults = new ArrayList<>(prefix(branch));
         long earliest = moment.at().plus(LOOKAHEAD).toMillis() + 1;
         int slots = earliest < chaos.toMillis() ? sampler.limit() - faults.size() - 1 : 0;
-        var builder = new PlanBuilder(sampler, earliest, chaos, pace, dice);
+        var builder =
+                new PlanBuilder(sampler, corpus.hostsWithFiles(), earliest, chaos, pace, dice);
         builder.addAimed(moment.trigger(), moment.host(), moment.at().toMillis(), slots == 0);
         fill(builder, slots, pace, dice);
         faults.addAll(builder.faults());
@@ -112,12 +114,10 @@ public final class Guide {
 
     /// Adds up to `slots` faults. Short faults leave room for more aimed ones.
     private void fill(PlanBuilder builder, int slots, double pace, Dice dice) {
-        boolean restarts =
-                slots > 2
-                        && dice.chance(FINAL_RESTART)
-                        && builder.addRestart(corpus.hostsWithFiles());
+        boolean restarts = slots > 2 && dice.chance(FINAL_RESTART) && builder.addRestart();
         int left = restarts ? slots - 1 : slots;
-        boolean isMostlyAimed = dice.chance(MOSTLY_AIMED * (1 - pace));
+        boolean isMostlyAimed =
+                dice.chance(MOSTLY_AIMED * (1 - pace)) && !corpus.hostsWithFiles().isEmpty();
         double share = isMostlyAimed ? dice.uniform(0.5, 0.9) : dice.uniform(0.1, 0.45);
         var triggers =
                 Stream.generate(() -> corpus.chooseTrigger(dice))

@@ -46,6 +46,7 @@ final class PlanBuilder {
     private static final long LONGEST_DELAY = 1000;
 
     private final FaultSampler sampler;
+    private final List<String> hostsWithFiles;
     private final Dice dice;
     private final long earliest;
     private final long chaos;
@@ -62,8 +63,15 @@ final class PlanBuilder {
 
     /// @param earliest no timed fault starts before this
     /// @param pace from 0 for the fastest tempo to 1 for the slowest
-    PlanBuilder(FaultSampler sampler, long earliest, Duration chaos, double pace, Dice dice) {
+    PlanBuilder(
+            FaultSampler sampler,
+            List<String> hostsWithFiles,
+            long earliest,
+            Duration chaos,
+            double pace,
+            Dice dice) {
         this.sampler = sampler;
+        this.hostsWithFiles = hostsWithFiles;
         this.dice = dice;
         this.earliest = earliest;
         this.chaos = chaos.toMillis();
@@ -92,11 +100,14 @@ final class PlanBuilder {
         return faults.stream().sorted(Comparator.comparing(PlannedFault::earliest)).toList();
     }
 
-    /// Kills those of these hosts that are targets, shortly before the end of chaos.
+    /// Kills the targets that write files, shortly before the end of chaos.
     ///
     /// @return whether the swarm allows that
-    boolean addRestart(List<String> hosts) {
-        var victims = sampler.targets().stream().filter(it -> hosts.contains(it.name())).toList();
+    boolean addRestart() {
+        var victims =
+                sampler.targets().stream()
+                        .filter(it -> hostsWithFiles.contains(it.name()))
+                        .toList();
         long start = chaos - 1 - chaos / 200;
         if (victims.isEmpty() || lethalKinds().isEmpty() || start < earliest) {
             return false;
@@ -274,6 +285,7 @@ final class PlanBuilder {
     /// is the hardest test of a file operation.
     private boolean isCrashPoint(Trigger trigger, NodeId host) {
         return sampler.targets().contains(host)
+                && !hostsWithFiles.isEmpty()
                 && !lethalKinds().isEmpty()
                 && dice.chance(trigger.source().isOfFiles() ? 0.6 : 0.2);
     }
