@@ -105,7 +105,14 @@ class TranscriptTest {
 
     /// These pages need jars that are built after this module, or real systems.
     private static boolean needsOtherJars(Path page) {
-        return page.toString().matches(".*(adapters|extensions|examples/applications).*");
+        return page.toString().matches(".*(adapters|extensions|examples/applications).*")
+                || isIncidentOfAProgram(page);
+    }
+
+    /// `KnownDefectsTest` runs these.
+    private static boolean isIncidentOfAProgram(Path page) {
+        return page.getParent().endsWith("incidents")
+                && Golden.read(page).contains("docs/examples/applications/");
     }
 
     @ParameterizedTest

@@ -195,7 +195,7 @@ class LogsAndFilesTest {
 
         assertThat(cli.out())
                 .startsWith(read("one/crash-1.txt"))
-                .contains("/diary: lost write of bytes 12..17: \"day 2\\n\"");
+                .contains("/diary: lost write of bytes 12..17, leaving zeros: \"day 2\\n\"");
         assertThat(out.resolve("before/diary")).hasContent("day 0\nday 1\nday 2\n");
         var after = Files.readString(out.resolve("after/diary"));
         for (var day : List.of("day 0", "day 1", "day 2")) {
