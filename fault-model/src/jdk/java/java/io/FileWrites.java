@@ -28,7 +28,7 @@ public final class FileWrites {
         OwnDisk.write(
                 file.fd,
                 1,
-                () -> {
+                _ -> {
                     file.write0(one);
                     return 1;
                 });
@@ -40,13 +40,7 @@ public final class FileWrites {
     @InPlaceOf(RandomAccessFile.class)
     public static void writeBytes0(RandomAccessFile file, byte[] bytes, int from, int length)
             throws IOException {
-        OwnDisk.write(
-                file.fd,
-                length,
-                () -> {
-                    file.writeBytes0(bytes, from, length);
-                    return length;
-                });
+        OwnDisk.writeFully(file.fd, bytes, from, length, (at, count) -> file.writeBytes0(bytes, at, count));
         if (Devices.isOutput(file.fd)) {
             Devices.print(file.fd, bytes, from, length);
         }
@@ -57,7 +51,7 @@ public final class FileWrites {
         OwnDisk.resize(
                 file.fd,
                 length,
-                () -> {
+                _ -> {
                     file.setLength0(length);
                     return 0;
                 });

@@ -56,7 +56,7 @@ public final class StandardOutputs {
             OwnDisk.write(
                     stream.fd,
                     1,
-                    () -> {
+                    _ -> {
                         stream.write(one, append);
                         return 1;
                     });
@@ -72,13 +72,7 @@ public final class StandardOutputs {
             throws IOException {
         var writer = writer(stream);
         if (writer == null) {
-            OwnDisk.write(
-                    stream.fd,
-                    length,
-                    () -> {
-                        stream.writeBytes(bytes, from, length, append);
-                        return length;
-                    });
+            OwnDisk.writeFully(stream.fd, bytes, from, length, (at, count) -> stream.writeBytes(bytes, at, count, append));
         } else {
             print(writer, stream, Arrays.copyOfRange(bytes, from, from + length));
         }

@@ -3,10 +3,12 @@ package sun.nio.ch;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
 
+import jdk.internal.access.SharedSecrets;
 import jdk.internal.misc.Unsafe;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.nio.channels.ReadableByteChannel;
 
 /// The system calls by which channels read and change files, and have them stored.
 public final class FileCalls {
@@ -58,7 +60,7 @@ public final class FileCalls {
         }
         return (int)
                 OwnDisk.write(
-                        file, length, () -> UnixFileDispatcherImpl.write0(file, address, length));
+                        file, length, count -> UnixFileDispatcherImpl.write0(file, address, (int) count));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
@@ -72,7 +74,7 @@ public final class FileCalls {
                         file,
                         position,
                         length,
-                        () -> UnixFileDispatcherImpl.pwrite0(file, address, length, position));
+                        count -> UnixFileDispatcherImpl.pwrite0(file, address, (int) count, position));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
@@ -88,12 +90,27 @@ public final class FileCalls {
         return isOutput
                 ? length
                 : OwnDisk.write(
-                        file, length, () -> UnixFileDispatcherImpl.writev0(file, vectors, count));
+                        file, length, most -> UnixFileDispatcherImpl.writev0(file, vectors, shorten(vectors, count, most)));
+    }
+
+    /// Cuts an array of `struct iovec` to a number of bytes. The JDK fills it anew for each call.
+    ///
+    /// @return how many elements remain
+    private static int shorten(long vectors, int count, long most) {
+        long rest = most;
+        for (int i = 0; i < count; i++) {
+            if (length(vectors, i) > rest) {
+                Unsafe.getUnsafe().putLong(vectors + (2L * i + 1) * Long.BYTES, rest);
+                return i + 1;
+            }
+            rest -= length(vectors, i);
+        }
+        return count;
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int truncate0(FileDescriptor file, long size) throws IOException {
-        return (int) OwnDisk.resize(file, size, () -> UnixFileDispatcherImpl.truncate0(file, size));
+        return (int) OwnDisk.resize(file, size, _ -> UnixFileDispatcherImpl.truncate0(file, size));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
@@ -146,5 +163,28 @@ public final class FileCalls {
         return OwnDisk.here() == null && Descriptors.isReal(from)
                 ? FileDispatcherImpl.transferFrom0(from, to, position, count, append)
                 : IOStatus.UNSUPPORTED_CASE;
+    }
+
+    /// The JDK's fallback consumes more of the source than a short or failed write takes. Between
+    /// files, Linux uses `copy_file_range` instead, which does not, unless the target appends.
+    @InPlaceOf(value = FileChannelImpl.class, forPrograms = true)
+    public static long transferFromArbitraryChannel(
+            FileChannelImpl target, ReadableByteChannel source, long position, long count)
+            throws IOException {
+        if (!(source instanceof FileChannelImpl file)
+                || file.size() == 0
+                || SharedSecrets.getJavaIOFileDescriptorAccess().getAppend(target.fd)) {
+            return target.transferFromArbitraryChannel(source, position, count);
+        }
+        long start = file.position();
+        long copied = 0;
+        try {
+            copied = target.transferFromArbitraryChannel(source, position, count);
+            return copied;
+        } finally {
+            if (file.isOpen()) {
+                UnixFileDispatcherImpl.seek0(file.fd, start + copied);
+            }
+        }
     }
 }

@@ -45,10 +45,18 @@ public final class OwnDisk {
         this.disk = disk;
     }
 
-    /// Something that changes a file.
+    /// A system call that changes a file.
     @FunctionalInterface
     public interface Change {
-        long apply() throws IOException;
+
+        /// @param length how many bytes it may write
+        long apply(long length) throws IOException;
+    }
+
+    /// A native method of `java.io` that writes a part of an array.
+    @FunctionalInterface
+    public interface ArrayWrite {
+        void apply(int from, int length) throws IOException;
     }
 
     /// That of the program that calls; null if it belongs to none that has one.
@@ -136,17 +144,40 @@ public final class OwnDisk {
         });
     }
 
+    /// Repeats a short write as `java.io` does, until all is written or a write fails.
+    public static void writeFully(
+            FileDescriptor file, byte[] bytes, int from, int length, ArrayWrite write)
+            throws IOException {
+        if (bytes == null || from < 0 || length <= 0 || length > bytes.length - from) {
+            write.apply(from, length); // It throws, or does nothing.
+            return;
+        }
+        int end = from + length;
+        int at = from;
+        while (at < end) {
+            int first = at;
+            Change part =
+                    count -> {
+                        write.apply(first, (int) count);
+                        return count;
+                    };
+            at += (int) write(file, end - at, part);
+        }
+    }
+
     /// Writes where a file stands, or at its end if that is how it was opened.
     public static long write(FileDescriptor file, long length, Change write) throws IOException {
         return write(file, CURRENT, length, write);
     }
 
     /// Writes at a position, which Linux ignores if the file was opened for appending.
+    ///
+    /// @return the result of `write`: the number of bytes, which is short if the disk is full
     public static long write(FileDescriptor file, long position, long length, Change write)
             throws IOException {
         var own = here();
         if (own == null || own.isDevice(file)) {
-            return write.apply();
+            return write.apply(length);
         }
         own.mayStall("write", path(file));
         long from =
@@ -156,7 +187,7 @@ public final class OwnDisk {
         var inode = inode(file);
         long result = own.change(file, inode, from, length, write);
         if (own.synchronous.get(DESCRIPTORS.get(file))) {
-            check(own.store(stored -> own.disk.force(inode, path(file), from, length, stored)));
+            check(own.store(stored -> own.disk.force(inode, path(file), from, result, stored)));
         }
         return result;
     }
@@ -165,7 +196,7 @@ public final class OwnDisk {
     public static long resize(FileDescriptor file, long size, Change resize) throws IOException {
         var own = here();
         if (own == null || own.isDevice(file)) {
-            return resize.apply();
+            return resize.apply(Disk.ALL);
         }
         own.mayStall("resize", path(file));
         return own.change(file, inode(file), size, Disk.ALL, resize);
@@ -173,8 +204,7 @@ public final class OwnDisk {
 
     private long change(FileDescriptor file, Inode inode, long from, long length, Change change)
             throws IOException {
-        check(outside(() -> disk.change(inode, path(file), from, length)));
-        long result = change.apply();
+        long result = change.apply(check(outside(() -> disk.change(inode, path(file), from, length))));
         outside(() -> {
             disk.changed(inode);
             return null;
@@ -203,7 +233,7 @@ public final class OwnDisk {
     /// Removes all that is in a file that has just been opened.
     public void empty(FileDescriptor file) throws IOException {
         if (!isDevice(file) && UnixFileDispatcherImpl.size0(file) > 0) {
-            change(file, inode(file), 0, Disk.ALL, () -> UnixFileDispatcherImpl.truncate0(file, 0));
+            change(file, inode(file), 0, Disk.ALL, _ -> UnixFileDispatcherImpl.truncate0(file, 0));
         }
     }
 
@@ -291,9 +321,10 @@ public final class OwnDisk {
         return wait.result;
     }
 
-    private static void check(int result) throws IOException {
+    private static long check(long result) throws IOException {
         if (result < 0) {
-            throw new IOException(Errno.text(-result));
+            throw new IOException(Errno.text((int) -result));
         }
+        return result;
     }
 }

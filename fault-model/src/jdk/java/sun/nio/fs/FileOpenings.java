@@ -75,7 +75,8 @@ public final class FileOpenings {
                 : IOStatus.UNSUPPORTED_CASE;
     }
 
-    /// A new file receives the content of another, in one write.
+    /// A new file receives the content of another, in one write. It has no blocks yet, so a full
+    /// disk refuses that write whole.
     @InPlaceOf(UnixFileSystem.class)
     public static void bufferedCopy0(int to, int from, long buffer, int size, long cancelled)
             throws UnixException {
@@ -84,10 +85,10 @@ public final class FileOpenings {
                     IOUtil.newFD(to),
                     0,
                     UnixFileAttributes.get(from).size(),
-                    () -> {
+                    length -> {
                         try {
                             UnixFileSystem.bufferedCopy0(to, from, buffer, size, cancelled);
-                            return 0;
+                            return length;
                         } catch (UnixException e) {
                             throw new IOException(e.errorString(), e);
                         }

@@ -24,8 +24,9 @@ public interface Disk {
     /// @param path by which the real one can be opened now
     /// @param from the first byte that changes, or the new length
     /// @param length [#ALL] if the length is set
-    /// @return 0, or why that fails: a number of [Errno] with a minus before it
-    int change(Inode file, String path, long from, long length);
+    /// @return how much of `length` may be written, which is less if the disk is full; or a negated
+    ///   [Errno] if nothing may
+    long change(Inode file, String path, long from, long length);
 
     /// The call that [#change] announced has succeeded.
     void changed(Inode file);

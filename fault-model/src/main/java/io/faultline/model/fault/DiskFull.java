@@ -9,8 +9,9 @@ import io.faultline.model.cluster.Node;
 /// The disks of nodes have no room left: whatever they have to write during the fault fails. They
 /// can still be read.
 @Definition(
-        "disk writes fail during the fault, but a program can still overwrite its files; a swarm"
-                + " generates this fault only if it is listed in `kinds`")
+        "disk writes fail during the fault. A program can still write to the blocks that its files"
+                + " have, so an append may be torn; a swarm generates this fault only if it is"
+                + " listed in `kinds`")
 @Impacts({})
 public record DiskFull(@Setting("the nodes whose disks are full") Selector nodes)
         implements Fault, NodeFault {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,9 +63,8 @@ class DiskFaultsTest {
                         "reading: Input/output error",
                         "1 ms",
                         "1 ms");
-        assertThat(Files.readString(root.resolve("diary")))
-                .hasSize(5)
-                .startsWith("xxxx")
-                .doesNotEndWith("x");
+        assertThat(Files.readString(root.resolve("diary"), StandardCharsets.ISO_8859_1))
+                .hasSize(5 * 4096)
+                .matches("x{16384,}[^x]x*");
     }
 }

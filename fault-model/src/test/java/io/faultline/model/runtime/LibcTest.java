@@ -209,18 +209,20 @@ class LibcTest {
     static class Grows extends C {
         public static void main(String[] args) throws Throwable {
             long file = call("open", "file", 0x42, 0);
+            call("write", file, "a", 1);
             Thread.sleep(200);
-            say(call("write", file, "a", 1));
+            say(call("write", file, "b".repeat(5000), 5000));
+            say(call("write", file, "c", 1));
             say(call("ftruncate", file, 10_000));
             say(Files.size(Path.of("file")));
         }
     }
 
     @Test
-    void onAFullDiskAWriteFailsButAHoleCostsNothing() throws IOException {
+    void onAFullDiskAWriteIsShortThenFailsButAHoleCostsNothing() throws IOException {
         var run = run(Grows.class, 1).at(100, new DiskFull(Selector.of(NODE))).until(500);
         assertThat(run.trace().all(Printed.class).map(Printed::line))
-                .containsExactly("errno 28", "0", "10000");
+                .containsExactly("4095", "errno 28", "0", "10000");
     }
 
     static class Syncs extends C {

@@ -65,7 +65,8 @@ class LinuxFilesTest {
                 channel.write(ByteBuffer.allocate(1), 8192);
                 Thread.sleep(1000);
                 Call.attempt("overwrite", () -> channel.write(ByteBuffer.allocate(4096), 8192));
-                Call.attempt("hole", () -> channel.write(ByteBuffer.allocate(4097), 8192));
+                System.out.println(channel.write(ByteBuffer.allocate(4097), 8192) + " before a hole");
+                Call.attempt("hole", () -> channel.write(ByteBuffer.allocate(1), 12_288));
                 Call.attempt("append", () -> Files.writeString(path, "x", APPEND));
                 Call.attempt("copy", () -> Files.copy(path, Path.of("copy")));
                 Call.attempt("mkdir", () -> Files.createDirectory(Path.of("new")));
@@ -85,6 +86,7 @@ class LinuxFilesTest {
         assertThat(printed(run(1, Full.class).at(500, new DiskFull(HERE)).until(2000)))
                 .containsExactly(
                         "overwrite works",
+                        "4096 before a hole",
                         "hole: No space left on device",
                         "append: No space left on device",
                         "copy: No space left on device",
@@ -97,8 +99,8 @@ class LinuxFilesTest {
                         "free 0",
                         "free 0");
         assertThat(printed(run(1, Full.class).until(2000)))
-                .hasSize(12)
-                .allMatch(it -> it.endsWith(" works") || it.equals("free 100"));
+                .hasSize(13)
+                .allMatch(it -> it.matches(".* works|4097 before a hole|free 100"));
     }
 
     static class Devices {

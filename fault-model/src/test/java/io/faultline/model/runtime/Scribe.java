@@ -2,10 +2,11 @@ package io.faultline.model.runtime;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Writes something once a second, has it stored, and reads a file that was there before; says how
+/// Writes a block once a second, has it stored, and reads a file that was there before; says how
 /// that went.
 class Scribe {
 
@@ -14,7 +15,7 @@ class Scribe {
             while (true) {
                 long begin = System.nanoTime();
                 try {
-                    file.write('x');
+                    file.write("x".repeat(4096).getBytes(StandardCharsets.US_ASCII));
                     file.getFD().sync();
                     System.out.println((System.nanoTime() - begin) / 1_000_000 + " ms");
                 } catch (IOException e) {

@@ -54,6 +54,15 @@ final class Holes {
         return copy;
     }
 
+    /// The first position at or after `from` that is in a hole; [Long#MAX_VALUE] if there is none.
+    long next(long from) {
+        if (overlap(from, from + 1)) {
+            return from;
+        }
+        var first = blocks.higherKey(from / PAGE);
+        return first == null ? Long.MAX_VALUE : first * PAGE;
+    }
+
     boolean overlap(long from, long to) {
         var hole = blocks.lowerEntry(Math.ceilDiv(to, PAGE));
         return hole != null && hole.getValue() > from / PAGE;

@@ -180,14 +180,19 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public int change(Inode file, String path, long from, long length) {
+    public long change(Inode file, String path, long from, long length) {
         expireIfDue();
         var history = history(file, path);
         if (history == null || from < 0 || length < 0) {
-            return 0; // The call itself refuses a negative number.
+            return Math.max(0, length); // The call itself refuses a negative number.
         }
-        history.announce(Kronos.currentTime(), path, from, length);
-        return history.needsSpace() && !hasRoom() ? -Errno.ENOSPC : 0;
+        long allocated = length == ALL ? ALL : history.allocatedFrom(from);
+        long fitting = allocated >= length || hasRoom() ? length : allocated;
+        if (fitting == 0 && length > 0) {
+            return -Errno.ENOSPC;
+        }
+        history.announce(Kronos.currentTime(), path, from, fitting);
+        return fitting;
     }
 
     @Override

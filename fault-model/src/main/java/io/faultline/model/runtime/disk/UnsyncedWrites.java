@@ -123,10 +123,14 @@ final class UnsyncedWrites {
         return length > Long.MAX_VALUE - from ? Long.MAX_VALUE : from + length;
     }
 
-    /// Whether the announced call makes the file longer by writing, or writes into a hole.
-    boolean needsSpace() {
-        return announced.to() > announced.from() && announced.grows()
-                || announced.holes().isPresent();
+    /// How many bytes can be written at a position before a new block is needed.
+    long allocatedFrom(long position) {
+        long end = Math.ceilDiv(file.size(), PAGE) * PAGE;
+        if (position >= end) {
+            return 0;
+        }
+        var sparse = holes.get(inode);
+        return Math.min(end, sparse == null ? end : sparse.next(position)) - position;
     }
 
     /// The announced call has succeeded.
