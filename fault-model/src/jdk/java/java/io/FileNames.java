@@ -1,5 +1,6 @@
 package java.io;
 
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.Folder;
 import io.faultline.jdk.InPlaceOf;
@@ -116,10 +117,10 @@ public final class FileNames {
         DeleteOnExitHook.runHooks();
     }
 
-    /// Tells watch services if a call has changed the attributes of a file.
+    /// Tells the disk and watch services if a call has changed the attributes of a file.
     private static boolean modified(File real, boolean hasSucceeded) {
         if (hasSucceeded) {
-            OwnDisk.modified(real.getPath());
+            OwnDisk.attributesChanged(real.getPath());
         }
         return hasSucceeded;
     }
@@ -239,7 +240,7 @@ public final class FileNames {
                             stream.open0(real, append);
                             return true;
                         });
-                opened(stream.fd, real, false);
+                opened(stream.fd, real, null);
             } else {
                 openEmptied(stream, real, disk);
             }
@@ -260,7 +261,7 @@ public final class FileNames {
                 });
         try {
             try {
-                disk.opened(stream.fd, false);
+                disk.opened(stream.fd, null);
                 disk.empty(stream.fd);
             } finally {
                 stream.fd.close0();
@@ -269,7 +270,7 @@ public final class FileNames {
             throw new UncheckedIOException(e);
         }
         stream.open0(real, false);
-        opened(stream.fd, real, false);
+        opened(stream.fd, real, null);
     }
 
     @InPlaceOf(RandomAccessFile.class)
@@ -296,7 +297,7 @@ public final class FileNames {
                 opened(
                         file.fd,
                         real,
-                        (mode & (RandomAccessFile.O_SYNC | RandomAccessFile.O_DSYNC)) != 0);
+                        syncMode(mode));
             } else {
                 file.open0(real, mode);
                 Devices.opened(file.fd, real);
@@ -306,12 +307,20 @@ public final class FileNames {
         }
     }
 
+    /// `FULL` for "rws", `DATA` for "rwd", else null.
+    private static SyncMode syncMode(int mode) {
+        if ((mode & RandomAccessFile.O_SYNC) != 0) {
+            return SyncMode.FULL;
+        }
+        return (mode & RandomAccessFile.O_DSYNC) == 0 ? null : SyncMode.DATA;
+    }
+
     /// A part of a service has files, such as its jars, and no disk.
-    private static void opened(FileDescriptor file, String real, boolean isSynchronous) {
+    private static void opened(FileDescriptor file, String real, SyncMode mode) {
         Devices.opened(file, real);
         var disk = OwnDisk.here();
         if (disk != null) {
-            disk.opened(file, isSynchronous);
+            disk.opened(file, mode);
         }
     }
 

@@ -1,5 +1,6 @@
 package java.io;
 
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.Devices;
@@ -66,7 +67,7 @@ public final class FileWrites {
         }
         int result;
         try {
-            result = disk.force(file);
+            result = disk.force(file, SyncMode.FULL);
         } catch (IOException e) {
             result = -1;
         }

@@ -1,5 +1,6 @@
 package sun.nio.ch;
 
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
 
@@ -119,7 +120,7 @@ public final class FileCalls {
         if (disk == null) {
             return UnixFileDispatcherImpl.force0(file, metadata);
         }
-        int result = disk.force(file);
+        int result = disk.force(file, metadata ? SyncMode.FULL : SyncMode.DATA);
         if (result < 0) {
             throw new IOException(Errno.text(-result));
         }

@@ -3,6 +3,7 @@ package sun.nio.ch;
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Disk.EntryCall;
 import io.faultline.jdk.Disk.Inode;
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
 
 import jdk.internal.access.JavaIOFileDescriptorAccess;
@@ -16,6 +17,8 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -32,8 +35,8 @@ public final class OwnDisk {
 
     private final Disk disk;
 
-    /// The numbers of open files of which each write is stored before it ends.
-    private final BitSet synchronous = new BitSet();
+    /// The sync that follows each write, by descriptor number; looked up, never iterated.
+    private final Map<Integer, SyncMode> synchronous = new HashMap<>();
 
     /// The numbers of open files that are devices, and so not on the disk.
     private final BitSet special = new BitSet();
@@ -79,7 +82,11 @@ public final class OwnDisk {
     }
 
     private static String path(FileDescriptor file) {
-        return "/proc/self/fd/" + DESCRIPTORS.get(file);
+        return path(DESCRIPTORS.get(file));
+    }
+
+    private static String path(int file) {
+        return "/proc/self/fd/" + file;
     }
 
     private static <T> T outside(Supplier<T> task) {
@@ -186,8 +193,9 @@ public final class OwnDisk {
                         : position == CURRENT ? UnixFileDispatcherImpl.seek0(file, -1) : position;
         var inode = inode(file);
         long result = own.change(file, inode, from, length, write);
-        if (own.synchronous.get(DESCRIPTORS.get(file))) {
-            check(own.store(stored -> own.disk.force(inode, path(file), from, result, stored)));
+        var mode = own.synchronous.get(DESCRIPTORS.get(file));
+        if (mode != null) {
+            check(own.store(stored -> own.disk.force(inode, path(file), mode, from, result, stored)));
         }
         return result;
     }
@@ -210,23 +218,38 @@ public final class OwnDisk {
             return null;
         });
         FileAttributes.written(DESCRIPTORS.get(file));
-        modified(DESCRIPTORS.get(file));
+        notifyWatches(DESCRIPTORS.get(file));
         return result;
     }
 
-    /// Tells the watch services of the calling program that a file has changed.
-    public static void modified(String real) {
+    /// The calling program has set the timestamps or permissions of a file.
+    public static void attributesChanged(String real) {
         var own = here();
         if (own != null) {
+            own.touch(real);
             own.watches.modified(real);
         }
     }
 
     /// The same for an open file.
-    public static void modified(int file) {
+    public static void attributesChanged(int file) {
         var own = here();
-        if (own != null && !own.watches.isEmpty()) {
-            PathNames.linkedPath(file).ifPresent(own.watches::modified);
+        if (own != null) {
+            own.touch(path(file));
+            own.notifyWatches(file);
+        }
+    }
+
+    private void touch(String path) {
+        outside(() -> {
+            disk.attributesChanged(path);
+            return null;
+        });
+    }
+
+    private void notifyWatches(int file) {
+        if (!watches.isEmpty()) {
+            PathNames.linkedPath(file).ifPresent(watches::modified);
         }
     }
 
@@ -246,11 +269,11 @@ public final class OwnDisk {
         }
     }
 
-    /// A file is open from now on.
+    /// A file is open for writing from now on.
     ///
-    /// @param isSynchronous whether each write is stored before it ends
-    public void opened(FileDescriptor file, boolean isSynchronous) {
-        synchronous.set(DESCRIPTORS.get(file), isSynchronous);
+    /// @param mode the sync that follows each write; null for none
+    public void opened(FileDescriptor file, SyncMode mode) {
+        synchronous.put(DESCRIPTORS.get(file), mode);
         special.set(DESCRIPTORS.get(file), !FileAttributes.opened(DESCRIPTORS.get(file)));
     }
 
@@ -261,10 +284,10 @@ public final class OwnDisk {
     /// Has a file stored, and waits for that.
     ///
     /// @return 0, or a number of [Errno] with a minus before it
-    public int force(FileDescriptor file) throws IOException {
+    public int force(FileDescriptor file, SyncMode mode) throws IOException {
         mayStall("fsync", path(file));
         var key = inode(file);
-        return store(stored -> disk.force(key, path(file), 0, Disk.ALL, stored));
+        return store(stored -> disk.force(key, path(file), mode, 0, Disk.ALL, stored));
     }
 
     /// Has the part of a file stored that is in memory, and waits for that.

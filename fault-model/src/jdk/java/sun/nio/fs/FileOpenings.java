@@ -1,5 +1,6 @@
 package sun.nio.fs;
 
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.Devices;
@@ -55,7 +56,7 @@ public final class FileOpenings {
             EntryCalls.create(real, open);
         }
         var descriptor = IOUtil.newFD(file[0]);
-        disk.opened(descriptor, (flags & (UnixConstants.O_SYNC | UnixConstants.O_DSYNC)) != 0);
+        disk.opened(descriptor, syncMode(flags));
         if (truncates) {
             try {
                 disk.empty(descriptor);
@@ -65,6 +66,14 @@ public final class FileOpenings {
             }
         }
         return file[0];
+    }
+
+    /// `O_SYNC` includes the bit of `O_DSYNC`.
+    private static SyncMode syncMode(int flags) {
+        if ((flags & UnixConstants.O_SYNC) == UnixConstants.O_SYNC) {
+            return SyncMode.FULL;
+        }
+        return (flags & UnixConstants.O_DSYNC) == 0 ? null : SyncMode.DATA;
     }
 
     /// For programs, the JDK falls back to [#bufferedCopy0].

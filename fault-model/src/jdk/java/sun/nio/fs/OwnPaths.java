@@ -99,7 +99,7 @@ public final class OwnPaths {
         var followed = PathNames.followed(path);
         var real = check(followed);
         UnixNativeDispatcher.chmod(followed, mode);
-        OwnDisk.modified(real);
+        OwnDisk.attributesChanged(real);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -124,7 +124,7 @@ public final class OwnPaths {
         var resolved = RelativeCalls.resolve(directory, path, flags);
         var real = check(resolved);
         UnixNativeDispatcher.utimensat(directory, resolved, accessed, modified, flags);
-        OwnDisk.modified(real);
+        OwnDisk.attributesChanged(real);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -138,7 +138,7 @@ public final class OwnPaths {
     public static void fchmod(int file, int mode) throws UnixException {
         check(file);
         UnixNativeDispatcher.fchmod(file, mode);
-        OwnDisk.modified(file);
+        OwnDisk.attributesChanged(file);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -151,7 +151,7 @@ public final class OwnPaths {
     public static void futimens(int file, long accessed, long modified) throws UnixException {
         check(file);
         UnixNativeDispatcher.futimens(file, accessed, modified);
-        OwnDisk.modified(file);
+        OwnDisk.attributesChanged(file);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)

@@ -12,6 +12,14 @@ public interface Disk {
     /// Identifies a real file, whatever its names.
     record Inode(long device, long number) {}
 
+    /// What a sync persists besides the data.
+    enum SyncMode {
+        /// `fdatasync`, `O_DSYNC` and `msync`: only the metadata that is needed to read the data.
+        DATA,
+        /// `fsync` and `O_SYNC`: all metadata of the file, including its timestamps.
+        FULL
+    }
+
     /// A call in progress that creates, renames or deletes a directory entry.
     interface EntryCall {
 
@@ -30,6 +38,11 @@ public interface Disk {
 
     /// The call that [#change] announced has succeeded.
     void changed(Inode file);
+
+    /// A program has set the timestamps or permissions of a file or directory.
+    ///
+    /// @param path by which the real one can be opened now
+    void attributesChanged(String path);
 
     /// A program is about to create, rename or delete a directory entry.
     ///
@@ -77,7 +90,7 @@ public interface Disk {
     /// Syncs a directory, or the pages of a file that overlap a range of bytes.
     ///
     /// @param stored told when that is over: 0, or a number of [Errno] with a minus before it
-    void force(Inode file, String path, long from, long length, IntConsumer stored);
+    void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
 
     /// Syncs the mapped pages that overlap a range of addresses.
     void force(long address, long length, IntConsumer stored);

@@ -57,6 +57,7 @@ final class NativeFiles {
     private static final int O_TRUNC = 0x200;
     private static final int O_APPEND = 0x400;
     private static final int O_DSYNC = 0x1000;
+    private static final int O_SYNC = 0x100000 | O_DSYNC;
     private static final int F_GETFD = 1;
     private static final int F_SETFD = 2;
     private static final int F_GETFL = 3;
@@ -173,7 +174,7 @@ final class NativeFiles {
             options.add(StandardOpenOption.TRUNCATE_EXISTING);
         }
         if ((flags & O_DSYNC) != 0) {
-            options.add(StandardOpenOption.DSYNC);
+            options.add((flags & O_SYNC) == O_SYNC ? StandardOpenOption.SYNC : StandardOpenOption.DSYNC);
         }
         var path = path(name);
         var channel = FileChannel.open(path, options);

@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Locale;
 
 /// File operations as native code performs them: they ignore interrupts, and fail with a status.
+///
+/// RocksDB calls `fdatasync` unless `useFsync` is set. Files here only grow and are renamed only
+/// after their last sync, so the uninterruptible `FileDescriptor.sync` persists the same.
 final class DatabaseFiles {
 
     /// The last bytes of a block-based table that the native library wrote.

@@ -68,6 +68,11 @@ final class DirectoryEntries {
         return path.equals(root.path()) ? root : slot(path).node();
     }
 
+    /// What the [MetadataLog] calls the file or directory at a real path in the root.
+    Optional<Object> inode(Path path) {
+        return status(path).map(it -> it.isDirectory ? directory(path) : it.inode);
+    }
+
     private Slot slot(Path path) {
         return new Slot(directory(path.getParent()), path.getFileName().toString());
     }

@@ -42,6 +42,13 @@ record FileChange(
         return kind == Kind.WRITE && to > size;
     }
 
+    /// Whether any page that it wrote had no block on the disk before.
+    boolean allocates() {
+        return !isResize()
+                && (allocates((to - 1) / MappedRegion.PAGE)
+                        || holes.filter(it -> it.overlap(from, to)).isPresent());
+    }
+
     /// Whether a page that it wrote had no block on the disk before.
     boolean allocates(long page) {
         long at = page * MappedRegion.PAGE;

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime.disk;
 
 import io.faultline.jdk.Disk.Inode;
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.kernel.random.RandomStream;
 
 import java.util.ArrayDeque;
@@ -9,39 +10,47 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// The file system's journal: directory operations and resizes that are not durable yet. It also
 /// numbers all changes on the disk, from 1.
 ///
 /// On ext4 and XFS, a power failure keeps a prefix of the journal, and an fsync commits it up to
-/// the last change to that file or directory. Under POSIX, operations on different names are
-/// independent.
+/// the last change to that file or directory, which may be just a new timestamp. For an fdatasync,
+/// only the creation and resizes of the file count (ext4's `i_sync_tid` and `i_datasync_tid`).
+/// Under POSIX, operations on different names are independent.
 final class MetadataLog {
 
     private static final class Entry {
         private final long order;
         private final long time;
 
-        /// The file of a resize; else null.
-        private final Inode resized;
+        /// The file that it creates or resizes; else null.
+        private final Object sized;
 
         /// Null for a resize.
         private final EntryChange change;
 
+        /// The inodes whose attributes changed between this entry and the next; never iterated.
+        private final Set<Object> touched = new HashSet<>(0);
+
         private boolean isSynced;
 
-        Entry(long order, long time, Inode resized, EntryChange change) {
+        Entry(long order, long time, Object sized, EntryChange change) {
             this.order = order;
             this.time = time;
-            this.resized = resized;
+            this.sized = sized;
             this.change = change;
         }
 
-        boolean changes(Object inode) {
-            return change == null
-                    ? resized.equals(inode)
-                    : change.subject().equals(inode) || change.isIn(inode);
+        boolean isCommittedBy(Object inode, SyncMode mode) {
+            return inode.equals(sized) || mode == SyncMode.FULL && changes(inode);
+        }
+
+        private boolean changes(Object inode) {
+            return touched.contains(inode)
+                    || change != null && (change.subject().equals(inode) || change.isIn(inode));
         }
     }
 
@@ -74,22 +83,30 @@ final class MetadataLog {
         return order;
     }
 
-    void add(long time, EntryChange change) {
-        entries.add(new Entry(nextOrder(), time, null, change));
+    /// @param createsInode whether it makes a new file, and not just a new name
+    void add(long time, EntryChange change, boolean createsInode) {
+        entries.add(new Entry(nextOrder(), time, createsInode ? change.subject() : null, change));
+    }
+
+    /// The attributes of a file or directory have changed, as its timestamps do with every write.
+    void touch(Object inode) {
+        if (!entries.isEmpty()) {
+            entries.getLast().touched.add(inode);
+        }
     }
 
     /// An fsync has succeeded.
     ///
     /// @param inode the [Inode] of a file, or a directory of [DirectoryEntries]
     /// @param begun the order at which the fsync began
-    void synced(Object inode, long begun) {
+    void synced(Object inode, SyncMode mode, long begun) {
         for (var entry : entries.reversed()) {
             if (entry.order > begun) {
                 continue;
             }
             if (model == FileSystemModel.POSIX) {
                 entry.isSynced |= entry.change.isIn(inode);
-            } else if (entry.changes(inode)) {
+            } else if (entry.isCommittedBy(inode, mode)) {
                 commit(entry.order);
                 return;
             }

@@ -204,6 +204,14 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
+    public void attributesChanged(String path) {
+        var real = Path.of(FileTree.canonical(path));
+        if (real.startsWith(root)) {
+            names.inode(real).ifPresent(log::touch);
+        }
+    }
+
+    @Override
     public EntryCall changeEntry(String from, String to) {
         expireIfDue();
         try {
@@ -227,7 +235,7 @@ public final class ProgramDisk implements Disk {
         if (operation.hasCreatedInode()) {
             holes.remove(change.subject()); // A deleted file may have had the same number.
         }
-        log.add(now, change);
+        log.add(now, change, operation.hasCreatedInode());
         calls.entryChanged(from, to);
     }
 
@@ -352,23 +360,23 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void force(Inode file, String path, long from, long length, IntConsumer finished) {
+    public void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer finished) {
         var stored = calls.fsync(() -> name(path), finished);
         var history = files.get(file);
         if (history != null) {
-            force(history, from, length, stored);
+            force(history, mode, from, length, stored);
             return;
         }
         var real = Path.of(FileTree.canonical(path));
-        Object inode =
-                real.startsWith(root) && Files.isDirectory(real) ? names.directory(real) : file;
+        boolean isDirectory = real.startsWith(root) && Files.isDirectory(real);
+        Object inode = isDirectory ? names.directory(real) : file;
         long begun = log.nextOrder();
         flush(
                 0,
                 stored,
                 transfer -> {
                     if (!transfer.hasFailed()) {
-                        log.synced(inode, begun);
+                        log.synced(inode, isDirectory ? SyncMode.FULL : mode, begun);
                     }
                 });
     }
@@ -380,11 +388,11 @@ public final class ProgramDisk implements Disk {
             flush(0, stored, _ -> {});
         } else {
             long from = mapped.mapping.from() + address - addresses.floorKey(address);
-            force(mapped.file, from, length, calls.fsync(mapped::name, stored));
+            force(mapped.file, SyncMode.DATA, from, length, calls.fsync(mapped::name, stored));
         }
     }
 
-    private void force(UnsyncedWrites file, long from, long length, IntConsumer stored) {
+    private void force(UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
         expireIfDue();
         var sync = file.beginSync(Kronos.currentTime(), from, length);
         flush(
@@ -398,8 +406,10 @@ public final class ProgramDisk implements Disk {
                     if (transfer.isCorrupt()) {
                         file.corrupt(sync, chance);
                     }
+                    // Blocks are allocated at writeback, after all other changes to the inode.
+                    var effective = file.allocates(sync) ? SyncMode.FULL : mode;
                     file.complete(sync);
-                    log.synced(file.inode(), sync.order());
+                    log.synced(file.inode(), effective, sync.order());
                 });
     }
 

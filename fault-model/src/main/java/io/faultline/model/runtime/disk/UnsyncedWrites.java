@@ -171,6 +171,7 @@ final class UnsyncedWrites {
     }
 
     private void dirtied(long from, long to) {
+        log.touch(inode);
         if (holes.containsKey(inode)) {
             holes.get(inode).written(from, to);
         }
@@ -251,6 +252,11 @@ final class UnsyncedWrites {
                 .filter(sync::covers)
                 .mapToLong(it -> Math.min(it.to(), sync.to) - Math.max(it.from(), sync.from))
                 .sum();
+    }
+
+    /// Whether an fsync has to write to new blocks.
+    boolean allocates(Sync sync) {
+        return dirty.stream().anyMatch(it -> sync.covers(it) && it.allocates());
     }
 
     /// An fsync has succeeded.

@@ -1,0 +1,193 @@
+package io.faultline.model.runtime;
+
+import static io.faultline.model.runtime.ProgramOnDisk.HERE;
+import static io.faultline.model.runtime.ProgramOnDisk.printed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.faultline.model.fault.Crash;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+
+/// An fsync commits the journal up to a file's last timestamp. An fdatasync commits only what is
+/// needed to read the file.
+class SyncModeTest {
+
+    private static final int CRASHES = 8;
+    private static final int BLOCK = 4096;
+
+    @TempDir Path place;
+
+    private interface Step {
+        void run(Path file) throws Throwable;
+    }
+
+    private interface ChannelStep {
+        void run(FileChannel file) throws IOException;
+    }
+
+    /// What a program does after it has renamed a file of one block and one hole.
+    enum Sync {
+        FORCE_TRUE(true, open(it -> written(it, 0).force(true))),
+        FORCE_FALSE(false, open(it -> written(it, 0).force(false))),
+        DESCRIPTOR_SYNC(true, Sync::syncDescriptor),
+        O_SYNC(true, it -> Files.write(it, new byte[1], WRITE, SYNC)),
+        O_DSYNC(false, it -> Files.write(it, new byte[1], WRITE, DSYNC)),
+        RWS(true, it -> overwrite(it, "rws")),
+        RWD(false, it -> overwrite(it, "rwd")),
+        MSYNC(false, open(it -> stored(it).force())),
+        FSYNC_OF_STORES(true, open(Sync::storeAndForce)),
+        C_FSYNC(true, it -> inC(it, 0, "fsync")),
+        C_FDATASYNC(false, it -> inC(it, 0, "fdatasync")),
+        C_O_SYNC(true, it -> inC(it, 0x101000, "close")),
+        C_O_DSYNC(false, it -> inC(it, 0x1000, "close")),
+        FSYNC_OF_A_NEW_TIMESTAMP(true, it -> open(file -> file.force(true)).run(touched(it))),
+        FDATASYNC_OF_A_NEW_TIMESTAMP(false, it -> open(file -> file.force(false)).run(touched(it))),
+        FDATASYNC_OF_A_FILLED_HOLE(true, open(it -> written(it, BLOCK).force(false))),
+        FDATASYNC_OF_AN_APPEND(true, open(it -> written(it, 2 * BLOCK).force(false))),
+        FDATASYNC_OF_A_TRUNCATION(true, open(it -> it.truncate(1).force(false))),
+        FDATASYNC_OF_A_NEW_FILE(true, _ -> forceData(Files.createTempFile(Path.of("."), "", ""))),
+        FDATASYNC_OF_THE_DIRECTORY(true, _ -> forceData(Path.of(".")));
+
+        private final boolean keepsRename;
+        private final Step step;
+
+        Sync(boolean keepsRename, Step step) {
+            this.keepsRename = keepsRename;
+            this.step = step;
+        }
+
+        private static Step open(ChannelStep step) {
+            return path -> {
+                try (var file = FileChannel.open(path, READ, WRITE)) {
+                    step.run(file);
+                }
+            };
+        }
+
+        private static FileChannel written(FileChannel file, long position) throws IOException {
+            file.write(ByteBuffer.allocate(1), position);
+            return file;
+        }
+
+        private static Path touched(Path file) throws IOException {
+            return Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        }
+
+        private static void forceData(Path path) throws IOException {
+            try (var file = FileChannel.open(path)) {
+                file.force(false);
+            }
+        }
+
+        private static MappedByteBuffer stored(FileChannel file) throws IOException {
+            var memory = file.map(MapMode.READ_WRITE, 0, 1);
+            memory.put((byte) 1);
+            return memory;
+        }
+
+        private static void storeAndForce(FileChannel file) throws IOException {
+            stored(file);
+            file.force(true);
+        }
+
+        private static void syncDescriptor(Path path) throws IOException {
+            try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+                file.write(1);
+                file.getFD().sync();
+            }
+        }
+
+        private static void overwrite(Path path, String mode) throws IOException {
+            try (var file = new RandomAccessFile(path.toFile(), mode)) {
+                file.write(1);
+            }
+        }
+
+        private static void inC(Path path, int flags, String last) throws Throwable {
+            long file = LibcTest.C.call("open", path.toString(), 1 | flags, 0);
+            LibcTest.C.call("write", file, "a", 1);
+            LibcTest.C.call(last, file);
+        }
+    }
+
+    /// A sync that must keep the rename gets another file, which is the harder case for it; the
+    /// others get the renamed one.
+    static class Renames {
+        private static final Path OLD = Path.of("old");
+        private static final Path NEW = Path.of("new");
+        private static final Path OTHER = Path.of("other");
+
+        public static void main(String[] args) throws Throwable {
+            if (Files.exists(OTHER)) {
+                System.out.println(Files.deleteIfExists(NEW) ? "kept" : "lost");
+            }
+            for (var path : List.of(OLD, OTHER)) {
+                try (var file = new RandomAccessFile(path.toFile(), "rws")) {
+                    file.setLength(0);
+                    file.setLength(2 * BLOCK);
+                    file.write(new byte[BLOCK]);
+                }
+            }
+            var sync = Sync.valueOf(args[0]);
+            Files.move(OLD, NEW, ATOMIC_MOVE);
+            sync.step.run(sync.keepsRename ? OTHER : NEW);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRenameIsSafeOnlyIfTheSyncCommitsALaterChangeToTheInode(Sync sync) throws IOException {
+        var run = ProgramOnDisk.run(place, 1, List.of(), Renames.class, sync.name());
+        for (int i = 0; i < CRASHES; i++) {
+            run.during(200 * i + 100, 200 * i + 200, new Crash(List.of(), HERE));
+        }
+        var found = printed(run.until(200 * CRASHES + 50));
+        assertThat(found).hasSize(CRASHES).isSubsetOf("kept", "lost");
+        assertThat(found.contains("lost")).isNotEqualTo(sync.keepsRename);
+    }
+
+    /// Writes a new file, and syncs it only after renaming it.
+    static class SyncsLate {
+        public static void main(String[] args) throws IOException {
+            var state = Path.of("state");
+            System.out.println(Files.exists(state) ? Files.readString(state) : "missing");
+            Files.deleteIfExists(state);
+            Files.move(Files.writeString(Path.of("next"), "written"), state, ATOMIC_MOVE);
+            try (var file = FileChannel.open(state)) {
+                file.force(Boolean.parseBoolean(args[0]));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSyncThatAllocatesBlocksCommitsTheFilesOwnRename(boolean metadata) throws IOException {
+        var run = ProgramOnDisk.run(place, 1, List.of(), SyncsLate.class, String.valueOf(metadata));
+        for (int i = 0; i < CRASHES; i++) {
+            run.during(200 * i + 100, 200 * i + 200, new Crash(List.of(), HERE));
+        }
+        var found = printed(run.until(200 * CRASHES + 50));
+        assertThat(found.subList(1, CRASHES + 1)).containsOnly("written");
+    }
+}
