@@ -6,7 +6,6 @@ import io.faultline.jdk.Folder;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 
-import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
 import sun.nio.fs.EntryCalls;
 import sun.nio.fs.FolderWatch;
@@ -213,7 +212,7 @@ public final class FileNames {
         var real = StandardInput.isOne(name) ? "/dev/null" : folder.real(name);
         try {
             stream.open0(real);
-            Devices.opened(stream.fd, real);
+            OwnDisk.opened(stream.fd, real);
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
         }
@@ -261,7 +260,7 @@ public final class FileNames {
                 });
         try {
             try {
-                disk.opened(stream.fd, null);
+                disk.openedForWriting(stream.fd, null);
                 disk.empty(stream.fd);
             } finally {
                 stream.fd.close0();
@@ -300,7 +299,7 @@ public final class FileNames {
                         syncMode(mode));
             } else {
                 file.open0(real, mode);
-                Devices.opened(file.fd, real);
+                OwnDisk.opened(file.fd, real);
             }
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
@@ -317,10 +316,10 @@ public final class FileNames {
 
     /// A part of a service has files, such as its jars, and no disk.
     private static void opened(FileDescriptor file, String real, SyncMode mode) {
-        Devices.opened(file, real);
+        OwnDisk.opened(file, real);
         var disk = OwnDisk.here();
         if (disk != null) {
-            disk.opened(file, mode);
+            disk.openedForWriting(file, mode);
         }
     }
 

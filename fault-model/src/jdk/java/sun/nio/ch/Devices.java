@@ -25,15 +25,8 @@ public final class Devices {
     /// By descriptor number; looked up, never iterated.
     private final Map<Integer, Device> open = new HashMap<>();
 
-    /// The calling program has opened a real path.
-    public static void opened(FileDescriptor file, String real) {
-        var disk = OwnDisk.here();
-        if (disk != null) {
-            disk.devices().register(file, real);
-        }
-    }
-
-    private void register(FileDescriptor file, String real) {
+    /// The program has opened a real path.
+    void register(FileDescriptor file, String real) {
         switch (real) {
             case Folder.RANDOM_DEVICE, Folder.OUT_DEVICE, Folder.ERROR_DEVICE ->
                     open.put(IOUtil.fdVal(file), new Device(real, inode(file)));

@@ -3,6 +3,7 @@ package sun.nio.ch;
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Disk.EntryCall;
 import io.faultline.jdk.Disk.Inode;
+import io.faultline.jdk.Disk.OpenFile;
 import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
 
@@ -34,6 +35,9 @@ public final class OwnDisk {
     private static final long CURRENT = Long.MIN_VALUE;
 
     private final Disk disk;
+
+    /// By descriptor number; looked up, never iterated.
+    private final Map<Integer, OpenFile> open = new HashMap<>();
 
     /// The sync that follows each write, by descriptor number; looked up, never iterated.
     private final Map<Integer, SyncMode> synchronous = new HashMap<>();
@@ -195,7 +199,7 @@ public final class OwnDisk {
         long result = own.change(file, inode, from, length, write);
         var mode = own.synchronous.get(DESCRIPTORS.get(file));
         if (mode != null) {
-            check(own.store(stored -> own.disk.force(inode, path(file), mode, from, result, stored)));
+            check(own.store(stored -> own.description(file).force(inode, path(file), mode, from, result, stored)));
         }
         return result;
     }
@@ -269,10 +273,24 @@ public final class OwnDisk {
         }
     }
 
+    /// The calling program has opened a real path, in any mode.
+    public static void opened(FileDescriptor file, String real) {
+        var own = here();
+        if (own != null) {
+            own.devices.register(file, real);
+            own.open.put(DESCRIPTORS.get(file), outside(own.disk::open));
+        }
+    }
+
+    /// A descriptor that the program has not opened itself counts as opened now.
+    private OpenFile description(FileDescriptor file) {
+        return open.computeIfAbsent(DESCRIPTORS.get(file), _ -> disk.open());
+    }
+
     /// A file is open for writing from now on.
     ///
     /// @param mode the sync that follows each write; null for none
-    public void opened(FileDescriptor file, SyncMode mode) {
+    public void openedForWriting(FileDescriptor file, SyncMode mode) {
         synchronous.put(DESCRIPTORS.get(file), mode);
         special.set(DESCRIPTORS.get(file), !FileAttributes.opened(DESCRIPTORS.get(file)));
     }
@@ -287,7 +305,7 @@ public final class OwnDisk {
     public int force(FileDescriptor file, SyncMode mode) throws IOException {
         mayStall("fsync", path(file));
         var key = inode(file);
-        return store(stored -> disk.force(key, path(file), mode, 0, Disk.ALL, stored));
+        return store(stored -> description(file).force(key, path(file), mode, 0, Disk.ALL, stored));
     }
 
     /// Has the part of a file stored that is in memory, and waits for that.
@@ -301,7 +319,7 @@ public final class OwnDisk {
         outside(() -> {
             disk.reuse(address, length);
             if (writes) {
-                disk.map(key, path(file), from, length, address);
+                description(file).map(key, path(file), from, length, address);
             }
             return null;
         });

@@ -3,7 +3,6 @@ package sun.nio.fs;
 import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.InPlaceOf;
 
-import sun.nio.ch.Devices;
 import sun.nio.ch.IOStatus;
 import sun.nio.ch.IOUtil;
 import sun.nio.ch.OwnDisk;
@@ -34,7 +33,7 @@ public final class FileOpenings {
                 writes && disk != null
                         ? openForWriting(disk, resolved, real, flags, mode)
                         : UnixNativeDispatcher.open(resolved, flags, mode);
-        Devices.opened(IOUtil.newFD(file), real);
+        OwnDisk.opened(IOUtil.newFD(file), real);
         return file;
     }
 
@@ -56,7 +55,7 @@ public final class FileOpenings {
             EntryCalls.create(real, open);
         }
         var descriptor = IOUtil.newFD(file[0]);
-        disk.opened(descriptor, syncMode(flags));
+        disk.openedForWriting(descriptor, syncMode(flags));
         if (truncates) {
             try {
                 disk.empty(descriptor);

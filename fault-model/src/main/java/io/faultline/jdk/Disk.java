@@ -27,6 +27,23 @@ public interface Disk {
         void end(boolean hasSucceeded);
     }
 
+    /// An open file description, which reports each writeback error of its file once.
+    interface OpenFile {
+
+        /// Syncs a directory, or the pages of a file that overlap a range of bytes.
+        ///
+        /// @param stored told when that is over: 0, or a negated [Errno]
+        void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
+
+        /// The program can write to a part of the file from now on as to its memory.
+        ///
+        /// @param address where that is
+        void map(Inode file, String path, long from, long length, long address);
+    }
+
+    /// A program has opened a file or directory.
+    OpenFile open();
+
     /// A program is about to write to a file, or to set its length.
     ///
     /// @param path by which the real one can be opened now
@@ -79,18 +96,8 @@ public interface Disk {
     /// the garbage collector unmaps without notice.
     void reuse(long address, long length);
 
-    /// A program can write to a part of a file from now on as to its memory.
-    ///
-    /// @param address where that is
-    void map(Inode file, String path, long from, long length, long address);
-
-    /// It no longer can.
+    /// A program can no longer write to a file at an address.
     void unmap(long address);
-
-    /// Syncs a directory, or the pages of a file that overlap a range of bytes.
-    ///
-    /// @param stored told when that is over: 0, or a number of [Errno] with a minus before it
-    void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
 
     /// Syncs the mapped pages that overlap a range of addresses.
     void force(long address, long length, IntConsumer stored);

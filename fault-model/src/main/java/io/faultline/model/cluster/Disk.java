@@ -16,6 +16,7 @@ public final class Disk {
     private final List<Transfer> transfers = new ArrayList<>();
     private final List<Slowdown> slowdowns = new ArrayList<>();
     private final Map<Defect, List<Runnable>> defects = new EnumMap<>(Defect.class);
+    private final List<Runnable> errorWatchers = new ArrayList<>(0);
 
     Disk(Simulation simulation) {
         this.server = new Server(simulation);
@@ -115,6 +116,9 @@ public final class Disk {
     /// @param felt run whenever something suffers from it
     /// @return mends it; what has suffered stays as it is
     public Runnable damage(Defect defect, Runnable felt) {
+        if (defect == Defect.ERROR) {
+            errorWatchers.forEach(Runnable::run);
+        }
         defects.computeIfAbsent(defect, _ -> new ArrayList<>()).add(felt);
         for (var transfer : transfers) {
             if (transfer.timer.isPending() && transfer.suffers(defect)) {
@@ -124,6 +128,11 @@ public final class Disk {
         return () -> defects.get(defect).remove(felt);
     }
 
+    /// Calls a watcher just before each [Defect#ERROR] begins.
+    public void beforeErrors(Runnable watcher) {
+        errorWatchers.add(watcher);
+    }
+
     /// Whether anything more can be written.
     public boolean hasRoom() {
         var full = defects.getOrDefault(Defect.FULL, List.of());
@@ -131,15 +140,15 @@ public final class Disk {
         return full.isEmpty();
     }
 
-    /// Whether what is to be read ends with an error.
+    /// Whether reads and writes end with an error.
     public boolean isFailing() {
         return !defects.getOrDefault(Defect.ERROR, List.of()).isEmpty();
     }
 
-    /// Something is to be read at once.
+    /// Reads or writes something at once, outside the queue.
     ///
-    /// @return whether that is possible
-    public boolean reads() {
+    /// @return whether that has succeeded
+    public boolean tryTransfer() {
         defects.getOrDefault(Defect.ERROR, List.of()).forEach(Runnable::run);
         return !isFailing();
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 ///   changes of each file
 public record DiskLoss(String host, int crash, SimTime time, List<Change> changes, long omitted) {
 
-    private static final String FAILED = " after a failed fsync";
+    private static final String FAILED = " after a failed fsync or writeback";
 
     public DiskLoss {
         changes = List.copyOf(changes);
@@ -58,7 +58,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     /// A write that was lost or torn.
     ///
     /// @param lost the parts that did not survive, in order
-    /// @param syncFailed whether it was lost because a failed fsync had marked its pages clean
+    /// @param syncFailed whether it was lost because a failed fsync or writeback had marked its pages clean
     /// @param data its first bytes, as ASCII with `\n`, `\\` and `\xNN` escapes
     public record LostWrite(
             String file,

@@ -12,6 +12,7 @@ import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Disk.Transfer;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
+import io.faultline.model.runtime.disk.UnsyncedWrites.Sync;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,18 +26,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 
 /// The disk of a program's machine. Its files are real ones, of which only the program's machine
 /// knows that some of what is in them would not survive a power cut.
 ///
 /// [UnsyncedWrites] tracks the data of each file, and [MetadataLog] the directory operations.
+/// [Writeback] makes both durable without an fsync.
 public final class ProgramDisk implements Disk {
-
-    /// The age at which changes are durable without fsync: Linux's `dirty_expire_centisecs`, and
-    /// for the journal XFS's `xfssyncd_centisecs`.
-    private static final long WRITEBACK = 30_000_000_000L;
 
     /// What it takes to force a file, in nanoseconds, and each byte that is to be written.
     private static final long FORCE = 1_000_000;
@@ -45,9 +43,6 @@ public final class ProgramDisk implements Disk {
 
     /// How many files stay open that have nothing to lose.
     private static final int OPEN = 64;
-
-    /// How often expired changes are dropped, in nanoseconds.
-    private static final long SWEEP = 1_000_000_000;
 
     private final Guest guest;
     private final Path root;
@@ -59,6 +54,8 @@ public final class ProgramDisk implements Disk {
     private final RandomStream chance;
     private final HostDisks disks;
     private final FileCallObserver calls;
+    private final WritebackErrors errors = new WritebackErrors();
+    private final Writeback writeback;
     private List<Path> application = List.of();
     private int crashes;
 
@@ -69,13 +66,10 @@ public final class ProgramDisk implements Disk {
     private final Map<Inode, Holes> holes = new HashMap<>();
 
     /// @param name the file's name when it was mapped
-    private record Mapped(UnsyncedWrites file, MappedRegion mapping, String name) {}
+    private record Mapped(UnsyncedWrites file, MappedRegion mapping, String name, Description opened) {}
 
     /// Writable mappings by their first address.
     private final NavigableMap<Long, Mapped> addresses = new TreeMap<>();
-
-    private long swept;
-    private boolean isWritingBack;
 
     /// Counts how often the page cache was dropped. An fsync ends with the cache it began in.
     private int generation;
@@ -99,6 +93,7 @@ public final class ProgramDisk implements Disk {
         this.hosts = written(kept.resolve("hosts"), hosts);
         this.chance = Kronos.random("disk/" + guest);
         this.calls = new FileCallObserver(guest.host().id(), disks, this::name, crashPoints);
+        this.writeback = new Writeback(guest.host(), files.values(), log, errors, this::post);
     }
 
     private static Path written(Path file, String text) {
@@ -166,22 +161,9 @@ public final class ProgramDisk implements Disk {
         }
     }
 
-    /// Drops what the operating system has written back by now.
-    private void expire() {
-        swept = Kronos.currentTime();
-        log.storeUntil(swept - WRITEBACK);
-        files.values().forEach(file -> file.storeUntil(swept - WRITEBACK));
-    }
-
-    private void expireIfDue() {
-        if (Kronos.currentTime() - swept >= SWEEP) {
-            expire();
-        }
-    }
-
     @Override
     public long change(Inode file, String path, long from, long length) {
-        expireIfDue();
+        writeback.expireIfDue();
         var history = history(file, path);
         if (history == null || from < 0 || length < 0) {
             return Math.max(0, length); // The call itself refuses a negative number.
@@ -213,7 +195,7 @@ public final class ProgramDisk implements Disk {
 
     @Override
     public EntryCall changeEntry(String from, String to) {
-        expireIfDue();
+        writeback.expireIfDue();
         try {
             return names.prepare(
                             from == null ? null : Path.of(from), to == null ? null : Path.of(to))
@@ -234,6 +216,7 @@ public final class ProgramDisk implements Disk {
         var change = operation.complete(new SimTime(now));
         if (operation.hasCreatedInode()) {
             holes.remove(change.subject()); // A deleted file may have had the same number.
+            errors.forget(change.subject());
         }
         log.add(now, change, operation.hasCreatedInode());
         calls.entryChanged(from, to);
@@ -291,7 +274,7 @@ public final class ProgramDisk implements Disk {
     /// there.
     @Override
     public int read(Inode file, String path) {
-        return files.containsKey(file) || !isOwn(path) || guest.host().storage().reads()
+        return files.containsKey(file) || !isOwn(path) || guest.host().storage().tryTransfer()
                 ? 0
                 : -Errno.EIO;
     }
@@ -302,19 +285,6 @@ public final class ProgramDisk implements Disk {
             return Path.of(path).toRealPath().startsWith(root);
         } catch (IOException e) {
             return false; // It has no name any more.
-        }
-    }
-
-    @Override
-    public void map(Inode file, String path, long from, long length, long address) {
-        var history = history(file, path);
-        if (history != null) {
-            addresses.put(
-                    address, new Mapped(history, history.map(path, from, length), name(path)));
-            if (!isWritingBack) {
-                isWritingBack = true;
-                writeBackLater();
-            }
         }
     }
 
@@ -331,26 +301,6 @@ public final class ProgramDisk implements Disk {
                 : null;
     }
 
-    /// Programs write to memory without a word, so the operating system looks for that.
-    private void writeBackLater() {
-        guest.host()
-                .clock()
-                .timer(WRITEBACK, Turn.TIMER.ofNobody(), () -> post(this::writeBackMapped));
-    }
-
-    private void writeBackMapped() {
-        var mapped = files.values().stream().filter(UnsyncedWrites::isMapped).toList();
-        mapped.forEach(ProgramDisk::writeBack);
-        isWritingBack = !mapped.isEmpty();
-        if (isWritingBack) {
-            writeBackLater();
-        }
-    }
-
-    private static void writeBack(UnsyncedWrites file) {
-        file.complete(file.beginSync(Kronos.currentTime(), 0, ALL));
-    }
-
     @Override
     public void unmap(long address) {
         var mapped = addresses.remove(address);
@@ -360,69 +310,100 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer finished) {
-        var stored = calls.fsync(() -> name(path), finished);
-        var history = files.get(file);
-        if (history != null) {
-            force(history, mode, from, length, stored);
-            return;
-        }
-        var real = Path.of(FileTree.canonical(path));
-        boolean isDirectory = real.startsWith(root) && Files.isDirectory(real);
-        Object inode = isDirectory ? names.directory(real) : file;
-        long begun = log.nextOrder();
-        flush(
-                0,
-                stored,
-                transfer -> {
-                    if (!transfer.hasFailed()) {
-                        log.synced(inode, isDirectory ? SyncMode.FULL : mode, begun);
-                    }
-                });
+    public OpenFile open() {
+        return new Description();
     }
 
     @Override
     public void force(long address, long length, IntConsumer stored) {
         var mapped = mappedAt(address);
         if (mapped == null) {
-            flush(0, stored, _ -> {});
+            flush(0, stored, transfer -> !transfer.hasFailed());
         } else {
             long from = mapped.mapping.from() + address - addresses.floorKey(address);
-            force(mapped.file, SyncMode.DATA, from, length, calls.fsync(mapped::name, stored));
+            mapped.opened.forcePages(
+                    mapped.file, SyncMode.DATA, from, length, calls.fsync(mapped::name, stored));
         }
     }
 
-    private void force(UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
-        expireIfDue();
-        var sync = file.beginSync(Kronos.currentTime(), from, length);
-        flush(
-                file.bytes(sync),
-                stored,
-                transfer -> {
-                    if (transfer.hasFailed()) {
-                        file.fail(sync);
-                        return;
-                    }
-                    if (transfer.isCorrupt()) {
-                        file.corrupt(sync, chance);
-                    }
-                    // Blocks are allocated at writeback, after all other changes to the inode.
-                    var effective = file.allocates(sync) ? SyncMode.FULL : mode;
-                    file.complete(sync);
-                    log.synced(file.inode(), effective, sync.order());
-                });
+    /// Syncs one open file, and reports its writeback errors.
+    private final class Description implements OpenFile {
+        private final WritebackErrors.Cursor cursor = errors.open();
+
+        @Override
+        public void map(Inode file, String path, long from, long length, long address) {
+            var history = history(file, path);
+            if (history != null) {
+                var mapping = history.map(path, from, length);
+                addresses.put(address, new Mapped(history, mapping, name(path), this));
+                writeback.watchMappings();
+            }
+        }
+
+        @Override
+        public void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer finished) {
+            var stored = calls.fsync(() -> name(path), finished);
+            var history = files.get(file);
+            if (history != null) {
+                forcePages(history, mode, from, length, stored);
+                return;
+            }
+            var real = Path.of(FileTree.canonical(path));
+            boolean isDirectory = real.startsWith(root) && Files.isDirectory(real);
+            Object inode = isDirectory ? names.directory(real) : file;
+            long begun = log.nextOrder();
+            flush(
+                    0,
+                    stored,
+                    transfer -> {
+                        if (!isDirectory && cursor.checkAndAdvance(file) || transfer.hasFailed()) {
+                            return false;
+                        }
+                        log.synced(inode, isDirectory ? SyncMode.FULL : mode, begun);
+                        return true;
+                    });
+        }
+
+        void forcePages(UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
+            writeback.expireIfDue();
+            var sync = file.beginSync(Kronos.currentTime(), from, length);
+            flush(file.bytes(sync), stored, transfer -> finish(file, mode, sync, transfer));
+        }
+
+        /// An fsync that reports an earlier error returns before it commits the journal or flushes
+        /// the disk's cache, so it makes nothing durable.
+        private boolean finish(UnsyncedWrites file, SyncMode mode, Sync sync, Transfer transfer) {
+            if (transfer.hasFailed()) {
+                if (file.bytes(sync) > 0) {
+                    errors.add(file.inode());
+                }
+                file.fail(sync);
+            }
+            if (cursor.checkAndAdvance(file.inode()) || transfer.hasFailed()) {
+                return false;
+            }
+            if (transfer.isCorrupt()) {
+                file.corrupt(sync, chance);
+            }
+            // Blocks are allocated at writeback, after all other changes to the inode.
+            var effective = file.allocates(sync) ? SyncMode.FULL : mode;
+            file.complete(sync);
+            log.synced(file.inode(), effective, sync.order());
+            return true;
+        }
     }
 
     /// Takes the time of an fsync, applies its result, and tells the program.
-    private void flush(long bytes, IntConsumer stored, Consumer<Transfer> apply) {
+    ///
+    /// @param apply returns whether the fsync succeeds
+    private void flush(long bytes, IntConsumer stored, Predicate<Transfer> apply) {
         // Writes have reserved their space, so for a full disk this is no write.
         var transfer = new Transfer(false);
         int begun = generation;
         Runnable end =
                 () -> {
                     if (begun == generation) {
-                        apply.accept(transfer);
-                        stored.accept(transfer.hasFailed() ? -Errno.EIO : 0);
+                        stored.accept(apply.test(transfer) ? 0 : -Errno.EIO);
                     }
                 };
         guest.host()
@@ -465,12 +446,13 @@ public final class ProgramDisk implements Disk {
         files.clear();
         addresses.clear();
         names.clear();
+        errors.clear();
         generation++;
     }
 
-    /// The machine is shut down, which writes back everything but the pages of failed fsyncs.
+    /// The machine is shut down, which writes back the dirty pages, if the disk works.
     public void store() {
-        files.values().forEach(ProgramDisk::writeBack);
+        files.values().forEach(writeback::write);
         log.storeUntil(Long.MAX_VALUE);
         var shutdown = log.powerOff(chance, true).failure();
         files.values().forEach(file -> file.lose(Kronos.currentTime(), shutdown, false));
@@ -490,7 +472,7 @@ public final class ProgramDisk implements Disk {
         long now = Kronos.currentTime();
         var host = guest.host().id().name();
         disks.beforeCrash(host, ++crashes);
-        expire();
+        writeback.expire();
         var outcome = log.powerOff(chance, chance.nextInt(4) == 0);
         var unsynced = files.values().stream().filter(file -> !file.isStored()).toList();
         var paths = unsynced.isEmpty() ? Map.<Object, String>of() : names.names();

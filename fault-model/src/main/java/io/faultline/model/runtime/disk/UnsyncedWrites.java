@@ -33,7 +33,7 @@ final class UnsyncedWrites {
 
     private final List<FileChange> dirty = new ArrayList<>();
 
-    /// Changes whose fsync failed. Their pages count as clean, so nothing writes them back.
+    /// Changes whose fsync or writeback failed. Their pages count as clean, so nothing writes them back.
     private final List<FileChange> failed = new ArrayList<>(0);
 
     private final List<MappedRegion> mappings = new ArrayList<>(0);
@@ -282,7 +282,7 @@ final class UnsyncedWrites {
         }
     }
 
-    /// An fsync has failed, and Linux has marked its pages clean all the same.
+    /// An fsync or a writeback has failed, and Linux has marked its pages clean all the same.
     void fail(Sync sync) {
         syncLength(sync);
         failed.addAll(extract(dirty, sync));
@@ -291,6 +291,15 @@ final class UnsyncedWrites {
                 redirty(later.from(), later.to());
             }
         }
+    }
+
+    /// The time of the oldest change to its dirty pages; [Long#MAX_VALUE] if there are none.
+    long dirtySince() {
+        return dirty.stream()
+                .filter(it -> !it.isResize())
+                .mapToLong(FileChange::time)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     /// Changes from before a time are on the disk, since the operating system has stored them.

@@ -1,0 +1,118 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.jdk.Disk;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.Turn;
+import io.faultline.model.cluster.Node;
+
+import java.util.Collection;
+import java.util.function.Consumer;
+
+/// Writes changes to the disk without an fsync, once they have expired.
+///
+/// On a healthy disk only a power failure can tell when that happened, so this catches up during
+/// file calls and needs no events. While the disk reports errors, it runs on time.
+final class Writeback {
+
+    /// The age at which changes are durable without fsync: Linux's `dirty_expire_centisecs`, and
+    /// for the journal XFS's `xfssyncd_centisecs`.
+    private static final long EXPIRY = 30_000_000_000L;
+
+    /// How often file calls catch up, in nanoseconds.
+    private static final long SWEEP = 1_000_000_000;
+
+    private final Node host;
+    private final Collection<UnsyncedWrites> files;
+    private final MetadataLog log;
+    private final WritebackErrors errors;
+    private final Consumer<Runnable> events;
+    private long swept;
+    private boolean watchesMappings;
+    private boolean watchesExpiry;
+
+    /// @param files a live view of the page cache
+    /// @param events posts an event that runs its argument
+    Writeback(
+            Node host,
+            Collection<UnsyncedWrites> files,
+            MetadataLog log,
+            WritebackErrors errors,
+            Consumer<Runnable> events) {
+        this.host = host;
+        this.files = files;
+        this.log = log;
+        this.errors = errors;
+        this.events = events;
+        host.storage().beforeErrors(this::expireOnTime);
+        if (host.storage().isFailing()) {
+            expireOnTime();
+        }
+    }
+
+    /// Writes back what has expired by now.
+    void expire() {
+        swept = Kronos.currentTime();
+        long expired = swept - EXPIRY;
+        log.storeUntil(expired);
+        for (var file : files) {
+            if (host.storage().isFailing() && file.dirtySince() < expired) {
+                write(file);
+            }
+            file.storeUntil(expired);
+        }
+    }
+
+    void expireIfDue() {
+        if (Kronos.currentTime() - swept >= SWEEP) {
+            expire();
+        }
+    }
+
+    /// Catches up, and wakes at each further expiry for as long as the disk is failing.
+    private void expireOnTime() {
+        expire();
+        if (!watchesExpiry) {
+            watchesExpiry = true;
+            long oldest = files.stream().mapToLong(UnsyncedWrites::dirtySince).reduce(swept, Math::min);
+            Kronos.after(
+                    oldest + EXPIRY + 1 - swept,
+                    Turn.TIMER.ofNobody(),
+                    () -> events.accept(this::wake));
+        }
+    }
+
+    private void wake() {
+        watchesExpiry = false;
+        if (host.storage().isFailing()) {
+            expireOnTime();
+        }
+    }
+
+    /// Stores to mapped pages make no call, so this looks for them for as long as there are any.
+    void watchMappings() {
+        if (!watchesMappings) {
+            watchesMappings = true;
+            host.clock().timer(EXPIRY, Turn.TIMER.ofNobody(), () -> events.accept(this::writeMapped));
+        }
+    }
+
+    private void writeMapped() {
+        var mapped = files.stream().filter(UnsyncedWrites::isMapped).toList();
+        mapped.forEach(this::write);
+        watchesMappings = false;
+        if (!mapped.isEmpty()) {
+            watchMappings();
+        }
+    }
+
+    /// Writes all dirty pages of a file. If that fails, they are clean all the same.
+    void write(UnsyncedWrites file) {
+        var sync = file.beginSync(Kronos.currentTime(), 0, Disk.ALL);
+        if (file.bytes(sync) == 0 || host.storage().tryTransfer()) {
+            file.complete(sync);
+        } else {
+            file.fail(sync);
+            errors.add(file.inode());
+        }
+    }
+}
