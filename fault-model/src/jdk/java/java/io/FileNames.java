@@ -293,10 +293,7 @@ public final class FileNames {
                             file.open0(real, mode);
                             return true;
                         });
-                opened(
-                        file.fd,
-                        real,
-                        syncMode(mode));
+                opened(file.fd, real, syncMode(mode));
             } else {
                 file.open0(real, mode);
                 OwnDisk.opened(file.fd, real);

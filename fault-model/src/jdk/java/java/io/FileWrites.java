@@ -41,7 +41,8 @@ public final class FileWrites {
     @InPlaceOf(RandomAccessFile.class)
     public static void writeBytes0(RandomAccessFile file, byte[] bytes, int from, int length)
             throws IOException {
-        OwnDisk.writeFully(file.fd, bytes, from, length, (at, count) -> file.writeBytes0(bytes, at, count));
+        OwnDisk.writeFully(
+                file.fd, bytes, from, length, (at, count) -> file.writeBytes0(bytes, at, count));
         if (Devices.isOutput(file.fd)) {
             Devices.print(file.fd, bytes, from, length);
         }

@@ -72,7 +72,12 @@ public final class StandardOutputs {
             throws IOException {
         var writer = writer(stream);
         if (writer == null) {
-            OwnDisk.writeFully(stream.fd, bytes, from, length, (at, count) -> stream.writeBytes(bytes, at, count, append));
+            OwnDisk.writeFully(
+                    stream.fd,
+                    bytes,
+                    from,
+                    length,
+                    (at, count) -> stream.writeBytes(bytes, at, count, append));
         } else {
             print(writer, stream, Arrays.copyOfRange(bytes, from, from + length));
         }

@@ -5,6 +5,7 @@ import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.Sockets;
 
+import sun.net.PortConfig;
 import sun.nio.ch.BlockingCall;
 
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.List;
 public final class NameCalls {
 
     private static final String RESOLVER = "java.net.Inet4AddressImpl";
+    private static final String JNDI = "com.sun.jndi.dns.";
 
     private NameCalls() {}
 
@@ -90,6 +92,17 @@ public final class NameCalls {
             throw new UnknownHostException();
         }
         return name;
+    }
+
+    /// JNDI's DNS provider picks source ports from this range, which must not be the real host's.
+    @InPlaceOf(value = PortConfig.class, in = JNDI)
+    public static int getLower() {
+        return 32_768;
+    }
+
+    @InPlaceOf(value = PortConfig.class, in = JNDI)
+    public static int getUpper() {
+        return 60_999;
     }
 
     /// Names belong to no domain.

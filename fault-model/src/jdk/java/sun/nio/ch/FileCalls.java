@@ -61,7 +61,9 @@ public final class FileCalls {
         }
         return (int)
                 OwnDisk.write(
-                        file, length, count -> UnixFileDispatcherImpl.write0(file, address, (int) count));
+                        file,
+                        length,
+                        count -> UnixFileDispatcherImpl.write0(file, address, (int) count));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
@@ -75,7 +77,9 @@ public final class FileCalls {
                         file,
                         position,
                         length,
-                        count -> UnixFileDispatcherImpl.pwrite0(file, address, (int) count, position));
+                        count ->
+                                UnixFileDispatcherImpl.pwrite0(
+                                        file, address, (int) count, position));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
@@ -91,7 +95,11 @@ public final class FileCalls {
         return isOutput
                 ? length
                 : OwnDisk.write(
-                        file, length, most -> UnixFileDispatcherImpl.writev0(file, vectors, shorten(vectors, count, most)));
+                        file,
+                        length,
+                        most ->
+                                UnixFileDispatcherImpl.writev0(
+                                        file, vectors, shorten(vectors, count, most)));
     }
 
     /// Cuts an array of `struct iovec` to a number of bytes. The JDK fills it anew for each call.

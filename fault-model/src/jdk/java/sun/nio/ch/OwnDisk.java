@@ -199,7 +199,10 @@ public final class OwnDisk {
         long result = own.change(file, inode, from, length, write);
         var mode = own.synchronous.get(DESCRIPTORS.get(file));
         if (mode != null) {
-            check(own.store(stored -> own.description(file).force(inode, path(file), mode, from, result, stored)));
+            check(
+                    own.store(stored ->
+                            own.description(file)
+                                    .force(inode, path(file), mode, from, result, stored)));
         }
         return result;
     }
@@ -216,7 +219,8 @@ public final class OwnDisk {
 
     private long change(FileDescriptor file, Inode inode, long from, long length, Change change)
             throws IOException {
-        long result = change.apply(check(outside(() -> disk.change(inode, path(file), from, length))));
+        long result =
+                change.apply(check(outside(() -> disk.change(inode, path(file), from, length))));
         outside(() -> {
             disk.changed(inode);
             return null;

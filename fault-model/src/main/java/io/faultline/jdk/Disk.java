@@ -33,7 +33,8 @@ public interface Disk {
         /// Syncs a directory, or the pages of a file that overlap a range of bytes.
         ///
         /// @param stored told when that is over: 0, or a negated [Errno]
-        void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
+        void force(
+                Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
 
         /// The program can write to a part of the file from now on as to its memory.
         ///

@@ -174,7 +174,10 @@ final class NativeFiles {
             options.add(StandardOpenOption.TRUNCATE_EXISTING);
         }
         if ((flags & O_DSYNC) != 0) {
-            options.add((flags & O_SYNC) == O_SYNC ? StandardOpenOption.SYNC : StandardOpenOption.DSYNC);
+            options.add(
+                    (flags & O_SYNC) == O_SYNC
+                            ? StandardOpenOption.SYNC
+                            : StandardOpenOption.DSYNC);
         }
         var path = path(name);
         var channel = FileChannel.open(path, options);

@@ -9,8 +9,8 @@ import io.faultline.model.runtime.net.NameService;
 
 /// Name lookups are slow on some hosts. As on Linux, an interrupt does not end the wait.
 @Definition(
-        "programs' DNS lookups block their thread, unless the JDK has the address in its cache."
-                + " Requires programs")
+        "programs' DNS lookups take longer, unless the address is cached; the JDK's resolver blocks"
+                + " its thread meanwhile. Requires programs")
 @Impacts({})
 public record DnsDelay(
         @Setting("the hosts whose lookups are slow") Selector nodes,

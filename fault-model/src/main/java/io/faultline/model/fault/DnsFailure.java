@@ -8,8 +8,8 @@ import io.faultline.model.runtime.net.NameService;
 
 /// Name lookups fail on some hosts, as when their DNS server answers `SERVFAIL`.
 @Definition(
-        "programs' DNS lookups fail with `UnknownHostException`; the JDK's address cache, the"
-                + " host's own name and a program's own `etc/hosts` still work. Requires programs")
+        "programs' DNS lookups fail with `UnknownHostException` or `SERVFAIL`; cached addresses,"
+            + " the host's own name and a program's own `etc/hosts` still work. Requires programs")
 @Impacts({})
 public record DnsFailure(@Setting("the hosts whose lookups fail") Selector nodes)
         implements Fault, NodeFault, ProgramFault {

@@ -94,7 +94,7 @@ class JavaProcess extends Guest implements Upgradable {
             return;
         }
         if (disk == null && command.folder().isPresent()) {
-            disk = new ProgramDisk(this, command.folder().orElseThrow(), network.hosts(), disks);
+            disk = new ProgramDisk(this, command.folder().orElseThrow(), disks);
         }
         Kronos.observe(new ProgramStarted(++starts));
         hangs = false;

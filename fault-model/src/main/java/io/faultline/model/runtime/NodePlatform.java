@@ -18,8 +18,8 @@ import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.disk.RootDirectory;
-import io.faultline.model.runtime.net.HostsFile;
 import io.faultline.model.runtime.net.NetworkStack;
+import io.faultline.model.runtime.net.ResolverFiles;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -90,14 +90,13 @@ public final class NodePlatform implements Platform {
         this.isSlowed = disk != null; // A part of a service counts its tasks instead.
         this.folder =
                 disk != null
-                        ? disk.folder(command.classPath())
+                        ? disk.folder(
+                                command.classPath(),
+                                ResolverFiles.generate(sockets, command.folder().orElseThrow()))
                         : command.folder()
                                 .map(root ->
                                         new RootDirectory(root.toString(), command.classPath()))
                                 .orElse(null);
-        if (disk != null) {
-            disk.setHosts(sockets.hosts()); // An address may have changed.
-        }
         this.chance = Kronos.random("program/" + guest);
         this.order = Kronos.random("threads/" + guest);
     }
@@ -246,7 +245,7 @@ public final class NodePlatform implements Platform {
 
     @Override
     public String hostsFile() {
-        return command.folder().map(HostsFile::read).orElse("");
+        return command.folder().map(ResolverFiles::ownHosts).orElse("");
     }
 
     @Override

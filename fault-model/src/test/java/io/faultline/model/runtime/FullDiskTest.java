@@ -83,7 +83,10 @@ class FullDiskTest {
                 attempt("transferTo", it -> source.transferTo(0, 5000, it.getChannel()));
                 attempt(
                         "transferFrom",
-                        it -> it.getChannel().transferFrom(source, 1, 5000) + " of " + source.position());
+                        it ->
+                                it.getChannel().transferFrom(source, 1, 5000)
+                                        + " of "
+                                        + source.position());
             }
             attempt("stream", _ -> stream());
             attempt("Files.write", _ -> Files.write(FILE, BYTES, APPEND));
@@ -136,7 +139,8 @@ class FullDiskTest {
             }
             var bytes = Files.readAllBytes(Path.of("log"));
             int intact = 0;
-            while (intact < acknowledged && bytes[(intact + 1) * RECORD - 1] == intact + 1
+            while (intact < acknowledged
+                    && bytes[(intact + 1) * RECORD - 1] == intact + 1
                     && bytes[intact * RECORD] == intact + 1) {
                 intact++;
             }

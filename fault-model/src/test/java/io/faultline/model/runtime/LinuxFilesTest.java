@@ -65,7 +65,8 @@ class LinuxFilesTest {
                 channel.write(ByteBuffer.allocate(1), 8192);
                 Thread.sleep(1000);
                 Call.attempt("overwrite", () -> channel.write(ByteBuffer.allocate(4096), 8192));
-                System.out.println(channel.write(ByteBuffer.allocate(4097), 8192) + " before a hole");
+                System.out.println(
+                        channel.write(ByteBuffer.allocate(4097), 8192) + " before a hole");
                 Call.attempt("hole", () -> channel.write(ByteBuffer.allocate(1), 12_288));
                 Call.attempt("append", () -> Files.writeString(path, "x", APPEND));
                 Call.attempt("copy", () -> Files.copy(path, Path.of("copy")));

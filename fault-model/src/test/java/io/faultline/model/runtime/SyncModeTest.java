@@ -13,6 +13,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.faultline.model.fault.Crash;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -156,8 +157,22 @@ class SyncModeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"FORCE_TRUE", "FORCE_FALSE"})
+    void afterAnOverwriteOnlyAnFsyncCommitsARename(Sync sync) throws IOException {
+        check(sync);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"FORCE_TRUE", "FORCE_FALSE"})
+    @Tag("slow")
+    @Tag("programs")
     void aRenameIsSafeOnlyIfTheSyncCommitsALaterChangeToTheInode(Sync sync) throws IOException {
+        check(sync);
+    }
+
+    private void check(Sync sync) throws IOException {
         var run = ProgramOnDisk.run(place, 1, List.of(), Renames.class, sync.name());
         for (int i = 0; i < CRASHES; i++) {
             run.during(200 * i + 100, 200 * i + 200, new Crash(List.of(), HERE));

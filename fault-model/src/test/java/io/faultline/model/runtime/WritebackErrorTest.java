@@ -53,7 +53,8 @@ class WritebackErrorTest {
                 try {
                     switch (words[0]) {
                         case "open" -> open.put(words[1], FileChannel.open(FILE, READ, WRITE));
-                        case "write" -> open.get(words[1]).write(ByteBuffer.wrap(new byte[] {'1'}), 0);
+                        case "write" ->
+                                open.get(words[1]).write(ByteBuffer.wrap(new byte[] {'1'}), 0);
                         case "map" -> memory = open.get(words[1]).map(MapMode.READ_WRITE, 0, 1);
                         case "store" -> memory.put((byte) '1');
                         case "sleep" -> Thread.sleep(1000 * Long.parseLong(words[1]));
@@ -87,7 +88,7 @@ class WritebackErrorTest {
                 run("open a, write a, sleep 40, fsync a, fsync a, read, restart, read")
                         .during(29_000, 31_000, ERROR);
         assertThat(afterACrash(run)).containsExactly("fsync a failed", "fsync a", "1", "0");
-        assertThat(run.brief(FaultTookEffect.class)).singleElement().asString().startsWith("3000");
+        assertThat(run.brief(FaultTookEffect.class)).startsWith("30000 FaultTookEffect 0");
     }
 
     @Test
@@ -97,7 +98,7 @@ class WritebackErrorTest {
                         .during(1000, 29_000, ERROR)
                         .during(31_000, 39_000, ERROR);
         assertThat(afterACrash(run)).containsExactly("fsync a", "1");
-        assertThat(run.count(FaultTookEffect.class)).isZero();
+        assertThat(run.brief(FaultTookEffect.class)).containsExactly("80000 FaultTookEffect 2");
     }
 
     @Test
@@ -137,7 +138,8 @@ class WritebackErrorTest {
     @Test
     void anUnreportedErrorOutlivesTheProcessButNotTheBoot() throws IOException {
         var steps = "open a, write a, restart, open a, fsync a, read";
-        var killed = run(steps).during(29_000, 31_000, ERROR).during(40_000, 41_000, new Kill(HERE));
+        var killed =
+                run(steps).during(29_000, 31_000, ERROR).during(40_000, 41_000, new Kill(HERE));
         assertThat(printed(killed.until(42_000))).containsExactly("fsync a failed", "1");
         assertThat(afterACrash(run(steps).during(29_000, 31_000, ERROR)))
                 .containsExactly("fsync a", "0");
@@ -155,7 +157,12 @@ class WritebackErrorTest {
     void aShutdownCannotWriteToAFailingDisk() throws IOException {
         var steps = "open a, write a, restart, read";
         var stop = new GracefulStop(HERE);
-        assertThat(printed(run(steps).during(500, 1500, ERROR).during(1000, 2000, stop).until(3000)))
+        assertThat(
+                        printed(
+                                run(steps)
+                                        .during(500, 1500, ERROR)
+                                        .during(1000, 2000, stop)
+                                        .until(3000)))
                 .containsExactly("0");
         assertThat(printed(run(steps).during(1000, 2000, stop).until(3000))).containsExactly("1");
     }

@@ -58,7 +58,8 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     /// A write that was lost or torn.
     ///
     /// @param lost the parts that did not survive, in order
-    /// @param syncFailed whether it was lost because a failed fsync or writeback had marked its pages clean
+    /// @param syncFailed whether it was lost because a failed fsync or writeback had marked its
+    ///   pages clean
     /// @param data its first bytes, as ASCII with `\n`, `\\` and `\xNN` escapes
     public record LostWrite(
             String file,

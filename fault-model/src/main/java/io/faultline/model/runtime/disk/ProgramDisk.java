@@ -50,7 +50,10 @@ public final class ProgramDisk implements Disk {
     private final MetadataLog log;
     private final CrashPoints crashPoints;
     private final InitialFiles first;
-    private final Path hosts;
+
+    /// A real directory outside the root, for files that the program can only read.
+    private final Path generated;
+
     private final RandomStream chance;
     private final HostDisks disks;
     private final FileCallObserver calls;
@@ -66,7 +69,8 @@ public final class ProgramDisk implements Disk {
     private final Map<Inode, Holes> holes = new HashMap<>();
 
     /// @param name the file's name when it was mapped
-    private record Mapped(UnsyncedWrites file, MappedRegion mapping, String name, Description opened) {}
+    private record Mapped(
+            UnsyncedWrites file, MappedRegion mapping, String name, Description opened) {}
 
     /// Writable mappings by their first address.
     private final NavigableMap<Long, Mapped> addresses = new TreeMap<>();
@@ -75,8 +79,7 @@ public final class ProgramDisk implements Disk {
     private int generation;
 
     /// @param root a real folder, which holds the files of the program
-    /// @param hosts what `/etc/hosts` says
-    public ProgramDisk(Guest guest, Path root, String hosts, HostDisks disks) {
+    public ProgramDisk(Guest guest, Path root, HostDisks disks) {
         this.guest = guest;
         this.disks = disks;
         this.root = Path.of(FileTree.canonical(root.toString()));
@@ -90,7 +93,7 @@ public final class ProgramDisk implements Disk {
                         disks.plannedCrashes(),
                         Kronos.random("crash-points/" + guest));
         this.first = new InitialFiles(this.root, kept.resolve("first"));
-        this.hosts = written(kept.resolve("hosts"), hosts);
+        this.generated = kept.resolve("generated");
         this.chance = Kronos.random("disk/" + guest);
         this.calls = new FileCallObserver(guest.host().id(), disks, this::name, crashPoints);
         this.writeback = new Writeback(guest.host(), files.values(), log, errors, this::post);
@@ -98,15 +101,11 @@ public final class ProgramDisk implements Disk {
 
     private static Path written(Path file, String text) {
         try {
+            Files.createDirectories(file.getParent());
             return Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// Replaces the content of the generated `/etc/hosts`.
-    public void setHosts(String text) {
-        written(hosts, text);
     }
 
     /// Has the next start see the directories that hold its class path.
@@ -115,10 +114,13 @@ public final class ProgramDisk implements Disk {
     }
 
     /// Its files, for a process that starts now.
-    public Folder folder(List<Path> classPath) {
+    ///
+    /// @param defaults the text of read-only files by absolute name, for those that the root lacks
+    public Folder folder(List<Path> classPath, Map<String, String> defaults) {
         crashPoints.processStarted(Kronos.currentTime());
         var folder = new RootDirectory(root.toString(), classPath);
-        folder.setHosts(hosts);
+        defaults.forEach(
+                (name, text) -> folder.addDefault(name, written(Path.of(generated + name), text)));
         folder.addDevices();
         folder.showApplication(application);
         return folder;
@@ -341,7 +343,13 @@ public final class ProgramDisk implements Disk {
         }
 
         @Override
-        public void force(Inode file, String path, SyncMode mode, long from, long length, IntConsumer finished) {
+        public void force(
+                Inode file,
+                String path,
+                SyncMode mode,
+                long from,
+                long length,
+                IntConsumer finished) {
             var stored = calls.fsync(() -> name(path), finished);
             var history = files.get(file);
             if (history != null) {
@@ -364,7 +372,8 @@ public final class ProgramDisk implements Disk {
                     });
         }
 
-        void forcePages(UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
+        void forcePages(
+                UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
             writeback.expireIfDue();
             var sync = file.beginSync(Kronos.currentTime(), from, length);
             flush(file.bytes(sync), stored, transfer -> finish(file, mode, sync, transfer));

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The root of a program's files. Beside what is in it, the program finds the JDK and all that
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 public final class RootDirectory implements Folder {
 
     private static final String ROOT = "/";
-    private static final String HOSTS = "/etc/hosts";
     private static final String ITSELF = "/.";
 
     /// `MAXSYMLINKS` of Linux.
@@ -41,7 +41,10 @@ public final class RootDirectory implements Folder {
 
     private final LibraryDirectory libraries;
     private ApplicationDirectory application;
-    private String hosts;
+
+    /// The real paths of generated files, by name.
+    private final Map<String, String> defaults = new TreeMap<>();
+
     private Map<String, String> devices = Map.of();
 
     /// Without symbolic links in the root, resolving a name needs no system call.
@@ -74,10 +77,10 @@ public final class RootDirectory implements Folder {
         }
     }
 
-    /// Has the names of all machines found in a real file, unless it has one of its own for them.
-    void setHosts(Path file) {
-        if (!Files.exists(Path.of(entry(HOSTS)), LinkOption.NOFOLLOW_LINKS)) {
-            hosts = file.toString();
+    /// Shows a real file under a name, unless the root has its own.
+    void addDefault(String name, Path file) {
+        if (!Files.exists(Path.of(entry(name)), LinkOption.NOFOLLOW_LINKS)) {
+            defaults.put(name, file.toString());
         }
     }
 
@@ -162,7 +165,7 @@ public final class RootDirectory implements Folder {
         if (devices.containsKey(whole)) {
             return devices.get(whole);
         }
-        var other = whole.equals(HOSTS) ? hosts : libraries.real(whole);
+        var other = defaults.containsKey(whole) ? defaults.get(whole) : libraries.real(whole);
         other = other == null ? application.real(whole) : other;
         if (other != null) {
             return other;
@@ -174,8 +177,10 @@ public final class RootDirectory implements Folder {
 
     @Override
     public String seen(String real) {
-        if (real.equals(hosts)) {
-            return HOSTS;
+        for (var file : defaults.entrySet()) {
+            if (file.getValue().equals(real)) {
+                return file.getKey();
+            }
         }
         return real.equals(root)
                 ? ROOT

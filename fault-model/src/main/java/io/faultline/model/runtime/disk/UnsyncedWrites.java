@@ -33,7 +33,8 @@ final class UnsyncedWrites {
 
     private final List<FileChange> dirty = new ArrayList<>();
 
-    /// Changes whose fsync or writeback failed. Their pages count as clean, so nothing writes them back.
+    /// Changes whose fsync or writeback failed. Their pages count as clean, so nothing writes them
+    /// back.
     private final List<FileChange> failed = new ArrayList<>(0);
 
     private final List<MappedRegion> mappings = new ArrayList<>(0);

@@ -73,7 +73,8 @@ final class Writeback {
         expire();
         if (!watchesExpiry) {
             watchesExpiry = true;
-            long oldest = files.stream().mapToLong(UnsyncedWrites::dirtySince).reduce(swept, Math::min);
+            long oldest =
+                    files.stream().mapToLong(UnsyncedWrites::dirtySince).reduce(swept, Math::min);
             Kronos.after(
                     oldest + EXPIRY + 1 - swept,
                     Turn.TIMER.ofNobody(),
@@ -92,7 +93,8 @@ final class Writeback {
     void watchMappings() {
         if (!watchesMappings) {
             watchesMappings = true;
-            host.clock().timer(EXPIRY, Turn.TIMER.ofNobody(), () -> events.accept(this::writeMapped));
+            host.clock()
+                    .timer(EXPIRY, Turn.TIMER.ofNobody(), () -> events.accept(this::writeMapped));
         }
     }
 

@@ -103,15 +103,6 @@ public final class NameService {
         return sizes;
     }
 
-    /// All names, as `/etc/hosts` has them.
-    String hosts() {
-        var text = new StringBuilder("127.0.0.1 localhost\n");
-        for (var node : nodes) {
-            text.append(Address.text(address(node))).append(' ').append(node.id()).append('\n');
-        }
-        return text.toString();
-    }
-
     /// All machines, in order.
     List<NetworkStack> stacks() {
         return nodes.stream().map(this::stack).toList();

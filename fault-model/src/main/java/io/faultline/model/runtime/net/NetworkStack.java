@@ -73,6 +73,7 @@ public class NetworkStack implements Endpoint, Sockets {
     private final Arrivals arrivals;
     private final Flows flows = new Flows(this);
     private final DnsClient dns = new DnsClient();
+    private final NameServer nameServer;
     private int address;
 
     /// It goes on when all that runs on the node is killed.
@@ -98,6 +99,7 @@ public class NetworkStack implements Endpoint, Sockets {
         this.host = new OperatingSystem(node);
         this.network = network;
         this.names = names;
+        this.nameServer = new NameServer(names, dns);
         this.address = address;
         this.arrivals = new Arrivals(node.id());
         var chance = Kronos.random("ports/" + node);
@@ -153,12 +155,6 @@ public class NetworkStack implements Endpoint, Sockets {
         return flows;
     }
 
-    /// The names of all machines, as `/etc/hosts` has them.
-    @NonEvent
-    public String hosts() {
-        return names.hosts();
-    }
-
     @Override
     @NonEvent
     public TcpCalls tcp() {
@@ -195,6 +191,10 @@ public class NetworkStack implements Endpoint, Sockets {
             listeners.clear();
             watchers.forEach(Runnable::run);
         }
+    }
+
+    NameService names() {
+        return names;
     }
 
     /// Changes the address of a host that has just booted, and so has no sockets.
@@ -379,6 +379,23 @@ public class NetworkStack implements Endpoint, Sockets {
         var receiver = has(to) ? this : names.at(to);
         if (receiver != null && host.isUp()) {
             network.send(host, receiver, message);
+        }
+    }
+
+    /// Sends a datagram to the host's [NameServer].
+    void query(Datagram request) {
+        int incarnation = node.incarnation();
+        Kronos.after(
+                nameServer.beginQuery(),
+                Turn.DELIVERY.ofNobody(),
+                () -> this.respond(request, incarnation));
+    }
+
+    /// Delivers the response to a DNS query, unless its sender has been killed since.
+    @Event
+    void respond(Datagram request, int incarnation) {
+        if (node.isUp() && node.incarnation() == incarnation) {
+            nameServer.endQuery(request).ifPresent(this::take);
         }
     }
 

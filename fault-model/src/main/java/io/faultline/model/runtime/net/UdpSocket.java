@@ -129,6 +129,8 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
         var datagram = new Datagram(source, local.port(), host, to.port(), bytes);
         if (Address.isMulticast(host)) {
             stack.sendToAll(datagram, options());
+        } else if (NameServer.receives(datagram)) {
+            stack.query(datagram);
         } else {
             stack.send(datagram);
         }

@@ -1,0 +1,197 @@
+package io.faultline.model.runtime.net;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Parses a DNS query with one question, and encodes responses to it (RFC 1035; EDNS, RFC 6891).
+final class DnsQuery {
+
+    static final int A = 1;
+    static final int PTR = 12;
+
+    /// Both a type and a class.
+    static final int ANY = 255;
+
+    private static final int INTERNET = 1;
+    private static final int OPT = 41;
+    private static final int HEADER = 12;
+    private static final int LONGEST_LABEL = 63;
+    private static final int LONGEST_NAME = 255;
+
+    /// Marks the first byte of a compressed name.
+    private static final int POINTER = 0xC0;
+
+    // The flags of the header.
+    private static final int RESPONSE = 0x8000;
+    private static final int OPCODE = 0x7800;
+    private static final int AUTHORITATIVE = 0x400;
+    private static final int RECURSION_DESIRED = 0x100;
+    private static final int RECURSION_AVAILABLE = 0x80;
+
+    /// The UDP payload that the server offers with EDNS.
+    private static final int PAYLOAD = 1232;
+
+    /// The sizes of an answer without its data, and of an `OPT` record without options.
+    private static final int ANSWER_SIZE = 12;
+
+    private static final int OPT_SIZE = 11;
+
+    enum ResponseCode {
+        NOERROR(0),
+        FORMERR(1),
+        SERVFAIL(2),
+        NXDOMAIN(3),
+        NOTIMP(4),
+        REFUSED(5),
+        BADVERS(16);
+
+        private final int number;
+
+        ResponseCode(int number) {
+            this.number = number;
+        }
+    }
+
+    /// A record for the name in the question.
+    record Answer(int type, int ttlSeconds, byte[] data) {}
+
+    private final ByteBuffer message;
+    private final int flags;
+    private String name;
+    private int type;
+
+    /// The length of the question, which a response repeats unchanged; 0 if it cannot be read.
+    private int questionSize;
+
+    private boolean usesEdns;
+    private ResponseCode status;
+
+    private DnsQuery(byte[] bytes) {
+        message = ByteBuffer.wrap(bytes).position(HEADER);
+        flags = message.getChar(2);
+        try {
+            status = read();
+        } catch (BufferUnderflowException | IllegalArgumentException _) {
+            status = ResponseCode.FORMERR;
+        }
+    }
+
+    /// Empty if the datagram gets no response: it has no header, or is a response itself.
+    static Optional<DnsQuery> parse(byte[] bytes) {
+        return bytes.length < HEADER || (ByteBuffer.wrap(bytes).getChar(2) & RESPONSE) != 0
+                ? Optional.empty()
+                : Optional.of(new DnsQuery(bytes));
+    }
+
+    private ResponseCode read() {
+        if (message.getChar(4) != 1) {
+            return ResponseCode.FORMERR;
+        }
+        name = readName(false);
+        type = message.getChar();
+        int queryClass = message.getChar();
+        questionSize = message.position() - HEADER;
+        int version = 0;
+        for (int i = message.getChar(6) + message.getChar(8) + message.getChar(10); i > 0; i--) {
+            readName(true);
+            int recordType = message.getChar();
+            message.getChar(); // The class.
+            int ttl = message.getInt();
+            int length = message.getChar();
+            message.position(message.position() + length);
+            if (recordType == OPT) {
+                usesEdns = true;
+                version = ttl >> 16 & 0xFF;
+            }
+        }
+        if ((flags & OPCODE) != 0) {
+            return ResponseCode.NOTIMP;
+        }
+        if (version != 0) {
+            return ResponseCode.BADVERS;
+        }
+        return queryClass == INTERNET || queryClass == ANY
+                ? ResponseCode.NOERROR
+                : ResponseCode.REFUSED;
+    }
+
+    /// @param mayBeCompressed whether to accept a pointer, and to return only the labels before it
+    private String readName(boolean mayBeCompressed) {
+        var labels = new ArrayList<String>();
+        int start = message.position();
+        for (int length = message.get() & 0xFF; length > 0; length = message.get() & 0xFF) {
+            if (mayBeCompressed && length >= POINTER) {
+                message.get();
+                break;
+            }
+            if (length > LONGEST_LABEL || message.position() + length - start >= LONGEST_NAME) {
+                throw new IllegalArgumentException("invalid name");
+            }
+            var label = new byte[length];
+            message.get(label);
+            labels.add(new String(label, StandardCharsets.ISO_8859_1));
+        }
+        return String.join(".", labels);
+    }
+
+    /// The wire form of a name; empty if it has none.
+    static Optional<byte[]> encode(String name) {
+        var bytes = new ByteArrayOutputStream();
+        for (var label : name.split("\\.", -1)) {
+            if (label.isEmpty() || label.length() > LONGEST_LABEL) {
+                return Optional.empty();
+            }
+            bytes.write(label.length());
+            bytes.writeBytes(label.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        bytes.write(0);
+        return Optional.of(bytes.toByteArray()).filter(it -> it.length <= LONGEST_NAME);
+    }
+
+    /// `NOERROR` if it can be answered; else the response code that rejects it.
+    ResponseCode status() {
+        return status;
+    }
+
+    /// The name in the question, without the final dot.
+    String name() {
+        return name;
+    }
+
+    boolean asksFor(int recordType) {
+        return type == recordType || type == ANY;
+    }
+
+    byte[] response(ResponseCode code, List<Answer> answers) {
+        int answerSize = answers.stream().mapToInt(it -> ANSWER_SIZE + it.data.length).sum();
+        var out =
+                ByteBuffer.allocate(HEADER + questionSize + answerSize + (usesEdns ? OPT_SIZE : 0));
+        int repeated = flags & (OPCODE | RECURSION_DESIRED);
+        out.putChar(message.getChar(0));
+        out.putChar(
+                (char)
+                        (RESPONSE
+                                | AUTHORITATIVE
+                                | RECURSION_AVAILABLE
+                                | repeated
+                                | code.number & 0xF));
+        out.putChar((char) (questionSize > 0 ? 1 : 0)).putChar((char) answers.size());
+        out.putChar((char) 0).putChar((char) (usesEdns ? 1 : 0));
+        out.put(message.array(), HEADER, questionSize);
+        for (var answer : answers) {
+            out.put((byte) POINTER).put((byte) HEADER);
+            out.putChar((char) answer.type).putChar((char) INTERNET).putInt(answer.ttlSeconds);
+            out.putChar((char) answer.data.length).put(answer.data);
+        }
+        if (usesEdns) {
+            out.put((byte) 0).putChar((char) OPT).putChar((char) PAYLOAD);
+            out.putInt(code.number >> 4 << 24).putChar((char) 0);
+        }
+        return out.array();
+    }
+}

@@ -1,0 +1,95 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Sockets;
+import io.faultline.model.network.SocketMessage.Datagram;
+import io.faultline.model.runtime.net.DnsQuery.Answer;
+import io.faultline.model.runtime.net.DnsQuery.ResponseCode;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Answers the DNS queries that one host's programs send over UDP. Like the stub of
+/// systemd-resolved it has a loopback address, so only [DNS faults][DnsClient] affect it.
+final class NameServer {
+
+    /// 127.0.0.53.
+    static final int ADDRESS = 0x7F000035;
+
+    private static final int PORT = 53;
+
+    /// As long as the JDK caches an address.
+    private static final int TTL_SECONDS = 30;
+
+    /// In nanoseconds; it keeps a client that repeats queries without a pause from stopping time.
+    private static final long LATENCY = 100_000;
+
+    private static final Pattern REVERSE =
+            Pattern.compile(
+                    "(0|[1-9]\\d{0,2})\\.".repeat(4) + "in-addr\\.arpa", Pattern.CASE_INSENSITIVE);
+
+    private final NameService names;
+    private final DnsClient faults;
+
+    NameServer(NameService names, DnsClient faults) {
+        this.names = names;
+        this.faults = faults;
+    }
+
+    static boolean receives(Datagram datagram) {
+        return datagram.to() == ADDRESS && datagram.toPort() == PORT;
+    }
+
+    /// Starts a query, and returns the time until its response, in nanoseconds.
+    long beginQuery() {
+        return LATENCY + faults.beginQuery();
+    }
+
+    /// Ends a query; empty if the datagram is none.
+    Optional<Datagram> endQuery(Datagram request) {
+        return DnsQuery.parse(request.bytes())
+                .map(this::response)
+                .map(it -> new Datagram(ADDRESS, PORT, request.from(), request.fromPort(), it));
+    }
+
+    private byte[] response(DnsQuery query) {
+        if (query.status() != ResponseCode.NOERROR) {
+            return query.response(query.status(), List.of());
+        }
+        if (!faults.endQuery()) {
+            return query.response(ResponseCode.SERVFAIL, List.of());
+        }
+        var record = address(query.name()).or(() -> pointer(query.name()));
+        boolean exists = record.isPresent() || query.name().isEmpty();
+        return query.response(
+                exists ? ResponseCode.NOERROR : ResponseCode.NXDOMAIN,
+                record.filter(it -> query.asksFor(it.type())).stream().toList());
+    }
+
+    private Optional<Answer> address(String name) {
+        int address = names.lookup(name);
+        var data = ByteBuffer.allocate(Integer.BYTES).putInt(address).array();
+        return address == Sockets.UNKNOWN
+                ? Optional.empty()
+                : Optional.of(new Answer(DnsQuery.A, TTL_SECONDS, data));
+    }
+
+    private Optional<Answer> pointer(String name) {
+        var reverse = REVERSE.matcher(name);
+        if (!reverse.matches()) {
+            return Optional.empty();
+        }
+        int address = 0;
+        for (int group = Integer.BYTES; group > 0; group--) {
+            int octet = Integer.parseInt(reverse.group(group));
+            if (octet > 0xFF) {
+                return Optional.empty();
+            }
+            address = address << Byte.SIZE | octet;
+        }
+        return Optional.ofNullable(names.name(address))
+                .flatMap(DnsQuery::encode)
+                .map(it -> new Answer(DnsQuery.PTR, TTL_SECONDS, it));
+    }
+}

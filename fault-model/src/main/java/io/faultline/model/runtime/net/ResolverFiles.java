@@ -1,0 +1,58 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Address;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Generates a host's `/etc/hosts` and `/etc/resolv.conf`, and reads a program's own.
+public final class ResolverFiles {
+
+    private static final String HOSTS = "/etc/hosts";
+    private static final String RESOLV_CONF = "/etc/resolv.conf";
+    private static final String SERVER = Address.text(NameServer.ADDRESS);
+
+    private static final Pattern NAMES_SERVER =
+            Pattern.compile("(?m)^nameserver[ \\t]+" + Pattern.quote(SERVER) + "\\b");
+
+    private ResolverFiles() {}
+
+    /// The text of both files by name, for a program that starts now.
+    ///
+    /// Resolvers read `/etc/hosts` once and prefer it to DNS, so it leaves out the other hosts. It
+    /// lists them only if the program's own `resolv.conf` does not lead to the [NameServer].
+    ///
+    /// @param root the real directory with the program's files
+    public static Map<String, String> generate(NetworkStack stack, Path root) {
+        boolean reachesServer =
+                read(root, RESOLV_CONF).map(it -> NAMES_SERVER.matcher(it).find()).orElse(true);
+        var hosts = new StringBuilder("127.0.0.1 localhost\n");
+        for (var host : reachesServer ? List.of(stack) : stack.names().stacks()) {
+            hosts.append(Address.text(host.address()) + " " + host.host().id() + "\n");
+        }
+        return Map.of(HOSTS, hosts.toString(), RESOLV_CONF, "nameserver " + SERVER + "\n");
+    }
+
+    /// The text of the program's own `/etc/hosts`; empty if it has none.
+    public static String ownHosts(Path root) {
+        return read(root, HOSTS).orElse("");
+    }
+
+    /// Empty if the file is missing, unreadable or outside the root.
+    private static Optional<String> read(Path root, String name) {
+        var file = root.resolve(name.substring(1));
+        try {
+            return Files.isRegularFile(file) && file.toRealPath().startsWith(root.toRealPath())
+                    ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // The C library also ignores such a file.
+        }
+    }
+}
