@@ -33,8 +33,7 @@ class ResolversTest {
     }
 
     private static List<String> lookups(String resolver, String fault) {
-        return printed(
-                scenario("lookups").with("resolver", resolver).fault(fault).run());
+        return printed(scenario("lookups").with("resolver", resolver).fault(fault).run());
     }
 
     @Test

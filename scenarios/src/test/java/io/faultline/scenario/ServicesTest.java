@@ -130,16 +130,19 @@ class ServicesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "crash, atomic",
-        "crash, locking",
-        "kill, atomic",
-        "disk-error, locking",
-        "disk-full, atomic"
+        "crash, 200ms, atomic",
+        "crash, 200ms, locking",
+        "kill, 200ms, atomic",
+        "disk-error, 200ms, locking",
+        "disk-full, 3s, atomic"
     })
-    void aCommittedTransactionSurvivesAndNoOtherLeavesATrace(String fault, String mode) {
+    void aCommittedTransactionSurvivesAndNoOtherLeavesATrace(
+            String fault, String lasts, String mode) {
         scenario("ledger.yaml")
                 .with("mode", mode)
-                .fault("{ every: 4s, jitter: 0s..1s, for: 200ms, " + fault + ": { nodes: [db] } }")
+                .fault(
+                        "{ every: 4s, jitter: 0s..1s, for: %s, %s: { nodes: [db] } }"
+                                .formatted(lasts, fault))
                 .run()
                 .mustHold();
     }

@@ -82,8 +82,12 @@ final class DurableFile {
                     file.seek(position);
                     file.write(next(position, length));
                 }
-                case 1 ->
-                        file.getChannel().write(ByteBuffer.wrap(next(position, length)), position);
+                case 1 -> {
+                    var bytes = ByteBuffer.wrap(next(position, length));
+                    while (bytes.hasRemaining()) {
+                        file.getChannel().write(bytes, position + bytes.position());
+                    }
+                }
                 case 2, 3 -> {
                     try (var out = new FileOutputStream(path.toFile(), true)) {
                         out.write(next(content.length, length));

@@ -102,7 +102,7 @@ class RandomFileCallsTest {
             var disk = DISK_FAULTS.get(random.nextInt(DISK_FAULTS.size()));
             run.during(
                     begin,
-                    begin + 1 + random.nextInt(200),
+                    begin + 1 + random.nextLong(up > 30_000 ? now + up - begin : 200),
                     corrupts && i % 2 == 0 ? CORRUPTION : disk);
             var fault = NODE_FAULTS.get(random.nextInt(NODE_FAULTS.size()));
             long down = now + up;

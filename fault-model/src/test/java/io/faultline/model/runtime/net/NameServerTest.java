@@ -50,7 +50,7 @@ class NameServerTest {
                     var found =
                             new InitialDirContext()
                                     .getAttributes("dns:/" + words[1], new String[] {words[0]});
-                    result = found.size() == 0 ? "none" : found.getAll().next().get().toString();
+                    result = found.size() == 0 ? "none" : found.getAll().next().toString();
                 } catch (NamingException e) {
                     result = e.getClass().getSimpleName();
                 }
@@ -79,14 +79,14 @@ class NameServerTest {
         var unknown = "NameNotFoundException";
         assertThat(printed(run.until(11_000)))
                 .containsExactly(
-                        "10.0.0.2",
-                        "10.0.0.2",
-                        "10.0.0.1",
-                        "127.0.0.1",
+                        "A: 10.0.0.2",
+                        "A: 10.0.0.2",
+                        "A: 10.0.0.1",
+                        "A: 127.0.0.1",
                         "none",
                         "none",
                         unknown,
-                        "n1.",
+                        "PTR: n1.",
                         unknown,
                         unknown);
     }
@@ -100,10 +100,10 @@ class NameServerTest {
                         .during(2500, 2600, new AddressChange(SECOND));
         assertThat(printed(run.until(5000)))
                 .containsExactly(
-                        "10.0.0.2",
+                        "A: 10.0.0.2",
                         "ServiceUnavailableException",
-                        "10.0.0.2 after 300 ms",
-                        "10.1.0.1",
+                        "A: 10.0.0.2 after 300 ms",
+                        "A: 10.1.0.1",
                         "NameNotFoundException");
         assertThat(run.count(FaultTookEffect.class)).isEqualTo(3);
     }
@@ -114,7 +114,7 @@ class NameServerTest {
                 run(Asks.class, "A n1")
                         .at(0, new DnsFailure(SECOND))
                         .at(0, new DnsDelay(SECOND, Settings.millis(300)));
-        assertThat(printed(run.until(1000))).containsExactly("10.0.0.2");
+        assertThat(printed(run.until(1000))).containsExactly("A: 10.0.0.2");
     }
 
     static class ReadsFiles {
