@@ -39,7 +39,7 @@ if not defined jdk (
 if exist "%root%faultline.jar" goto run
 if not exist "%jar%" goto build
 rem Directories count too: theirs is the only time that changes when a file is deleted.
-powershell -NoProfile -Command "$built = (Get-Item $env:jar).LastWriteTimeUtc; $made = 'pom.xml', '*\pom.xml', '*\*\pom.xml', '*\src\main', '*\*\src\main' | ForEach-Object { Get-Item (Join-Path $env:root $_) }; $made += $made | Where-Object PSIsContainer | Get-ChildItem -Recurse; exit [int] [bool] ($made | Where-Object LastWriteTimeUtc -gt $built | Select-Object -First 1)"
+powershell -NoProfile -Command "$built = (Get-Item $env:jar).LastWriteTimeUtc; $made = 'pom.xml', '*\pom.xml', '*\*\pom.xml', '.mvn\ClassFiles.java', '.mvn\Commit.java', '*\src\*', '*\*\src\*' | ForEach-Object { Get-Item (Join-Path $env:root $_) } | Where-Object Name -ne 'test'; $made += $made | Where-Object PSIsContainer | Get-ChildItem -Recurse; exit [int] [bool] ($made | Where-Object LastWriteTimeUtc -gt $built | Select-Object -First 1)"
 if not errorlevel 1 goto run
 
 :build

@@ -17,6 +17,10 @@ class Commit {
 
     private static final int DIGITS = 12;
 
+    /// The POMs, the build steps that write into the jars, and every source root of a module.
+    private static final String SOURCE =
+            "(.*/)?(src/.*|pom\\.xml)|\\.mvn/(ClassFiles|Commit)\\.java";
+
     public static void main(String[] args) throws Exception {
         Path root = Path.of(args[0]).toRealPath();
         Path file = Path.of(args[1]);
@@ -39,8 +43,11 @@ class Commit {
                         "--porcelain",
                         "--untracked-files=all",
                         "--",
-                        "*/src/main/*",
-                        "*pom.xml");
+                        "*/src/*",
+                        "*pom.xml",
+                        ".mvn/ClassFiles.java",
+                        ".mvn/Commit.java",
+                        ":(exclude)*/src/test/*");
         return changes.map(text -> text.isEmpty() ? name : name + "-dirty." + hash(root));
     }
 
@@ -69,8 +76,8 @@ class Commit {
             List<String> sources =
                     files.filter(Files::isRegularFile)
                             .map(file -> root.relativize(file).toString().replace('\\', '/'))
-                            .filter(file -> file.matches("(.*/)?(src/main/.*|pom\\.xml)"))
-                            .filter(file -> !file.matches("(.*/)?target/.*"))
+                            .filter(file -> file.matches(SOURCE))
+                            .filter(file -> !file.matches("(.*/)?(target|src/test)/.*"))
                             .sorted()
                             .toList();
             MessageDigest sha = MessageDigest.getInstance("SHA-256");

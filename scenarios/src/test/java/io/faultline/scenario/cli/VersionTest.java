@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -75,6 +76,25 @@ class VersionTest {
         assertThat(dirty).matches(clean + "-dirty\\.[0-9a-f]{12}");
         Files.writeString(root.resolve("a/src/main/B.java"), "class B { int b; }");
         assertThat(commit(root)).startsWith(clean + "-dirty.").isNotEqualTo(dirty);
+    }
+
+    @Test
+    void anEditOfAnySourceButNotOfATestChangesIt() throws Exception {
+        git("init", "--quiet");
+        git("add", "--all");
+        git("commit", "--quiet", "--message", "a");
+        var clean = commit(root);
+        Files.createDirectories(root.resolve(JarSources.TEST).getParent());
+        Files.writeString(root.resolve(JarSources.TEST), "");
+        assertThat(commit(root)).isEqualTo(clean);
+        var versions = new ArrayList<>(List.of(clean));
+        for (var file : JarSources.samples()) {
+            Files.createDirectories(root.resolve(file).getParent());
+            Files.writeString(root.resolve(file), "");
+            versions.add(commit(root));
+            Files.delete(root.resolve(file));
+        }
+        assertThat(versions).doesNotHaveDuplicates();
     }
 
     /// Also in the folder of another repository, whose commit says nothing of it.

@@ -1,0 +1,83 @@
+package io.faultline.scenario.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+
+/// The launcher of a checkout builds after an edit of anything that the jars are made of.
+class SourceRootsTest {
+
+    private static final FileTime BEFORE = FileTime.fromMillis(1_000_000);
+    private static final FileTime BUILT = FileTime.fromMillis(2_000_000);
+    private static final FileTime AFTER = FileTime.fromMillis(3_000_000);
+
+    @TempDir private Path root;
+
+    private void create(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text);
+    }
+
+    /// `FAULTLINE_HAS_LOCK` makes the launcher end after it has decided and built.
+    private boolean buildsAfterAnEditOf(String file) throws IOException {
+        Files.deleteIfExists(root.resolve("target/faultline-build.ended"));
+        Files.setLastModifiedTime(root.resolve(file), AFTER);
+        var launcher = new ProcessBuilder("sh", root.resolve("faultline").toString());
+        launcher.environment().put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
+        launcher.environment().put("FAULTLINE_HAS_LOCK", "true");
+        try (var out = launcher.redirectErrorStream(true).start().getInputStream()) {
+            return new String(out.readAllBytes(), StandardCharsets.UTF_8).contains("building");
+        } finally {
+            Files.setLastModifiedTime(root.resolve(file), BEFORE);
+        }
+    }
+
+    @Test
+    void anEditOfAnySourceButNotOfATestCausesABuild() throws Exception {
+        var sources = JarSources.samples();
+        for (var file : sources) {
+            create(file, "");
+        }
+        create(JarSources.TEST, "");
+        create("faultline", Files.readString(Path.of("../faultline")));
+        create("mvnw", "#!/bin/sh\n");
+        assertThat(root.resolve("mvnw").toFile().setExecutable(true)).isTrue();
+        create("target/faultline-build.log", "");
+        create("scenarios/target/faultline.jar", "");
+        try (var all = Files.walk(root)) {
+            for (var file : all.toList()) {
+                Files.setLastModifiedTime(file, file.endsWith("faultline.jar") ? BUILT : BEFORE);
+            }
+        }
+        for (var file : sources) {
+            assertThat(buildsAfterAnEditOf(file)).as(file).isTrue();
+        }
+        assertThat(buildsAfterAnEditOf(JarSources.TEST)).isFalse();
+    }
+
+    @Test
+    void theWindowsLauncherListsTheSameSources() throws Exception {
+        var line =
+                Files.readAllLines(Path.of("../faultline.cmd")).stream()
+                        .filter(it -> it.contains("$made = "))
+                        .findFirst()
+                        .orElseThrow();
+        var list =
+                line.substring(
+                        line.indexOf("$made = '") + "$made = '".length(), line.indexOf("' |"));
+        var patterns =
+                List.of(list.replace('\\', '/').split("', '")).stream()
+                        .map(it -> root.getFileSystem().getPathMatcher("glob:" + it + "{,/**}"))
+                        .toList();
+        assertThat(JarSources.samples())
+                .allMatch(file -> patterns.stream().anyMatch(it -> it.matches(Path.of(file))));
+    }
+}
