@@ -4,6 +4,7 @@ import io.faultline.jdk.Launch.PackageAccess;
 import io.faultline.model.runtime.launch.JvmOptions.Agent;
 import io.faultline.model.runtime.launch.JvmOptions.Ignored;
 
+import java.lang.module.ModuleFinder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ final class JvmOptionParser {
                     "-Djava.io.tmpdir=/tmp",
                     "-Djava.net.preferIPv6Addresses=false",
                     "-dsa",
+                    "--disable-@files",
                     "-disablesystemassertions",
                     "--enable-preview",
                     "--finalization=disabled",
@@ -42,7 +44,8 @@ final class JvmOptionParser {
 
     private static final List<String> WITH_FREE_TEXT = List.of("-D", "-XX:On", "-javaagent:");
 
-    private static final Set<String> ALL_MODULES = Set.of("java.se", "ALL-DEFAULT", "ALL-SYSTEM");
+    private static final Set<String> ALL_MODULES =
+            Set.of("java.se", "ALL-DEFAULT", "ALL-SYSTEM", "ALL-MODULE-PATH");
 
     private static final String SHARED_JVM = "all programs share one JVM";
 
@@ -81,8 +84,7 @@ final class JvmOptionParser {
                     new Rule(
                             "remove it, and debug with 'faultline replay --debug'",
                             "-agentlib:jdwp",
-                            "-Xrunjdwp",
-                            "-Xdebug"),
+                            "-Xrunjdwp"),
                     new Rule(
                             "native agents cannot be simulated, so remove it",
                             "-agentlib",
@@ -101,6 +103,9 @@ final class JvmOptionParser {
                             "-Xmx",
                             "-Xmn",
                             "-Xss",
+                            "-Xmaxf",
+                            "-Xminf",
+                            "-Xmaxjitcodesize",
                             "-XX:",
                             "-Xlog",
                             "-verbose",
@@ -112,7 +117,9 @@ final class JvmOptionParser {
                             "-Xbatch",
                             "-Xrs",
                             "-Xverify",
+                            "-verify",
                             "-noverify",
+                            "-Xfuture",
                             "-Xcheck:jni",
                             "-Xdiag",
                             "-XshowSettings",
@@ -126,6 +133,8 @@ final class JvmOptionParser {
                             "--illegal-access=",
                             "--illegal-native-access=",
                             "--sun-misc-unsafe-memory-access="),
+                    new Rule("it is obsolete", "-Xdebug", "-Xnoagent", "-d64"),
+                    new Rule("programs have no display", "-splash:"),
                     new Rule(
                             "the property is set, but the shared JDK has already read it",
                             "-Dfile.encoding=",
@@ -209,7 +218,7 @@ final class JvmOptionParser {
         switch (parts[0]) {
             case "--add-opens" -> access(option, value, true);
             case "--add-exports" -> access(option, value, false);
-            case "--add-modules" -> requireModules(option, value);
+            case "--add-modules" -> addModules(option, value);
             case "--enable-native-access" -> {}
             case "-ea", "-enableassertions" -> assertions(value, true);
             case "-da", "-disableassertions" -> assertions(value, false);
@@ -270,14 +279,25 @@ final class JvmOptionParser {
                 .isPresent();
     }
 
-    private static void requireModules(String option, String names) {
-        for (var name : names.split(",")) {
-            if (!ALL_MODULES.contains(name) && ModuleLayer.boot().findModule(name).isEmpty()) {
-                throw refusal(
-                        option,
-                        "programs have only the JDK's default modules, so remove '%s'"
-                                .formatted(name));
+    /// Code that looks for a missing module takes its fallback, and code that needs it fails.
+    private void addModules(String option, String names) {
+        var missing =
+                Stream.of(names.split(","))
+                        .filter(name -> !ALL_MODULES.contains(name))
+                        .filter(name -> ModuleLayer.boot().findModule(name).isEmpty())
+                        .toList();
+        for (var name : missing) {
+            if (!name.startsWith("jdk.incubator.")
+                    && ModuleFinder.ofSystem().find(name).isEmpty()) {
+                throw refusal(option, "the JDK has no module '%s', so remove it".formatted(name));
             }
+        }
+        if (!missing.isEmpty()) {
+            ignored.add(
+                    new Ignored(
+                            option,
+                            "programs have only the JDK's default modules, and run without "
+                                    + String.join(", ", missing)));
         }
     }
 

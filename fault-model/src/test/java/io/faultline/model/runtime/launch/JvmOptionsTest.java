@@ -40,6 +40,26 @@ class JvmOptionsTest {
     void anOptionThatStatesWhatAlwaysHoldsNeedsNoNote() {
         assertThat(parse("--finalization=disabled", "-Dfile.encoding=UTF-8", "-server").ignored())
                 .isEmpty();
+        assertThat(parse("--add-modules=java.sql,ALL-MODULE-PATH").ignored()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Spark         | -XX:+IgnoreUnrecognizedVMOptions --add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED
+                    Solr          | --add-modules jdk.incubator.vector -Xss256k -XX:CompileCommand=exclude,a.B::c
+                    Kafka         | -server -XX:MaxInlineLevel=15 -Xlog:gc*:file=gc.log:time,tags -Dcom.sun.management.jmxremote=true
+                    Elasticsearch | -Xshare:auto --add-modules=jdk.net --add-modules=ALL-MODULE-PATH --add-opens=org.apache.lucene.core/org.apache.lucene.store=org.elasticsearch.vec
+                    Cassandra     | -ea -da:net.openhft... -Xloggc:gc.log --add-exports jdk.attach/sun.tools.attach=ALL-UNNAMED
+                    Tomcat        | -Dnop -Xdebug -Xnoagent -d64 --add-opens=java.rmi/sun.rmi.transport=ALL-UNNAMED
+                    """)
+    void theUsualOptionsOfServersAreAccepted(String server, String options) {
+        assertThat(JvmOptions.parse(JvmOptions.split(options), false).ignored())
+                .as(server)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(it.reason()).isNotBlank());
     }
 
     @Test
@@ -76,6 +96,10 @@ class JvmOptionsTest {
         "-XX:OnOutOfMemoryError=kill -9 %p, share one JVM",
         "-Dfile.encoding=ISO-8859-1, has already read it",
         "-Xlog:gc*, share one JVM",
+        "-Xmaxf0.7, share one JVM",
+        "-Xdebug, obsolete",
+        "--add-modules=jdk.incubator.vector, without jdk.incubator.vector",
+        "'--add-modules=java.sql,jdk.incubator.vector', without jdk.incubator.vector",
         "--add-opens=java.base/java.noi=ALL-UNNAMED, no such package",
         "--add-opens=java.base/java.nio=io.netty.common, must be ALL-UNNAMED"
     })
@@ -93,7 +117,7 @@ class JvmOptionsTest {
         "-agentlib:jdwp=transport=dt_socket, replay --debug",
         "-agentpath:/lib/profiler.so, remove it",
         "@options.txt, list the options of the file",
-        "--add-modules=jdk.incubator.vector, default modules",
+        "--add-modules=java.xml.bind, the JDK has no module 'java.xml.bind'",
         "--add-opens=java.base/java.nio, as in --add-opens=java.base/java.nio=ALL-UNNAMED",
         "--add-opens, must have a value",
         "-Xmx1g -Da=b, each item must be one JVM option",
