@@ -11,11 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /// Programs that use rocksdbjni, which run on Faultline's substitute for the native library.
@@ -41,6 +43,19 @@ class RocksDbTest {
     @CsvSource({"8.8.1, 2000", "9.7.3, 2000 defaults", "11.8.1, 2000"})
     void randomCallsHaveTheSameResultsAsWithTheNativeLibrary(
             String version, String arguments, @TempDir Path directory) throws IOException {
+        printsTheSameAsWithTheNativeLibrary("Operations", version, arguments, directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"9.7.3", "11.8.1"})
+    void objectsThatOnlyHoldSettingsBehaveAsWithTheNativeLibrary(
+            String version, @TempDir Path directory) throws IOException {
+        printsTheSameAsWithTheNativeLibrary("Tuning", version, "all", directory);
+    }
+
+    private static void printsTheSameAsWithTheNativeLibrary(
+            String program, String version, String arguments, Path directory) throws IOException {
+        var name = program.toLowerCase(Locale.ROOT);
         var library = "org.rocksdb:rocksdbjni:" + version;
         var command =
                 new ArrayList<>(
@@ -50,7 +65,7 @@ class RocksDbTest {
                                 "--class-path",
                                 new Libraries(List.of(library)).classPath(),
                                 DIRECTORY
-                                        .resolve("operations/Operations.java")
+                                        .resolve(name + "/" + program + ".java")
                                         .toAbsolutePath()
                                         .toString()));
         command.addAll(List.of(arguments.split(" ")));
@@ -62,7 +77,7 @@ class RocksDbTest {
         assertThat(real.subList(Math.max(0, real.size() - 20), real.size())).endsWith("> done");
 
         var run =
-                scenario("operations")
+                scenario(name)
                         .with("programs.app.libraries", "['" + library + "']")
                         .with("programs.app.arguments", "[" + arguments.replace(' ', ',') + "]")
                         .run();

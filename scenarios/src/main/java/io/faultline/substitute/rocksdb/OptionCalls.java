@@ -2,6 +2,7 @@ package io.faultline.substitute.rocksdb;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /// The native methods of the option classes. An option is implemented, affects only performance, or
@@ -24,7 +25,7 @@ final class OptionCalls {
                     """
                     optimizeForPointLookup setBottommostCompressionOptions setCompactionOptionsFIFO
                     setCompactionOptionsUniversal setCompactionThreadLimiter setCompressionOptions
-                    setIncreaseParallelism setLogger setMemTableFactory setRateLimiter setRowCache
+                    setIncreaseParallelism setLogger setRateLimiter setRowCache
                     setSstFileManager setSstPartitionerFactory setTableFactory
                     setTablePropertiesCollectorFactory setWriteBufferManager\
                     """);
@@ -32,8 +33,15 @@ final class OptionCalls {
     /// The compaction styles that never drop data: level and universal.
     private static final List<Long> COMPACTION_STYLES = List.of(0L, 1L);
 
-    private static final Map<String, String> FIXED =
-            Map.of("memTableFactoryName", "SkipListFactory", "tableFactoryName", "BlockBasedTable");
+    private static final String MEMTABLE = "memTableFactoryName";
+
+    /// The factory of each kind of memtable.
+    private static final Map<String, String> MEMTABLES =
+            Map.of(
+                    "SkipListMemTableConfig", "SkipListFactory",
+                    "HashSkipListMemTableConfig", "HashSkipListRepFactory",
+                    "HashLinkedListMemTableConfig", "HashLinkedListRepFactory",
+                    "VectorMemTableConfig", "VectorRepFactory");
 
     private OptionCalls() {}
 
@@ -50,10 +58,15 @@ final class OptionCalls {
             return NativeHandles.add(parse(call.first(String.class)));
         }
         var options = call.self(OptionSet.class);
-        if (TUNING.contains(OptionSet.key(method)) || FIXED.containsKey(method)) {
-            return FIXED.get(method);
+        if (TUNING.contains(OptionSet.key(method))) {
+            return null;
         }
         return switch (method) {
+            case "tableFactoryName" -> "BlockBasedTable";
+            case MEMTABLE -> Objects.requireNonNullElse(options.get(MEMTABLE), "SkipListFactory");
+            case "setMemTableFactory" ->
+                    options.set(MEMTABLE, MEMTABLES.get(TuningCalls.classOf(call, 1)));
+            case "oldDefaults" -> oldDefaults(call, options);
             case "statistics" ->
                     options.get(method) instanceof TickerCounts it ? NativeHandles.add(it) : 0;
             case "setStatistics" -> options.set("statistics", call.handle(1, TickerCounts.class));
@@ -78,6 +91,15 @@ final class OptionCalls {
             }
             default -> access(call, options);
         };
+    }
+
+    /// Applies the former defaults that affect flushing or recovery.
+    private static OptionSet oldDefaults(NativeCall call, OptionSet options) {
+        if (call.number(1) < 4 || call.number(1) == 4 && call.number(2) < 7) {
+            options.set("writeBufferSize", 4 << 20);
+        }
+        boolean hasDatabaseOptions = call.owner().getSimpleName().equals("Options");
+        return hasDatabaseOptions ? options.set("walRecoveryMode", 0) : options;
     }
 
     private static OptionSet create(NativeCall call) {

@@ -3,7 +3,8 @@ package io.faultline.substitute.rocksdb;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The known options that have a getter, with the values that rocksdbjni 9.7 reports for them.
+/// The known options that have a getter, with the values that rocksdbjni 9.7 reports for them, or
+/// 11.8 for newer ones.
 final class OptionDefaults {
 
     private static final Map<String, Object> DATABASE =
@@ -25,7 +26,8 @@ final class OptionDefaults {
                     keepLogFileNum=1000 logFileTimeToRoll=0 logReadaheadSize=0
                     manifestPreallocationSize=4194304 manualWalFlush=false
                     maxBackgroundCompactions=-1 maxBackgroundFlushes=-1 maxBackgroundJobs=2
-                    maxBgerrorResumeCount=2147483647 maxFileOpeningThreads=16 maxLogFileSize=0
+                    maxBgerrorResumeCount=2147483647 maxCompactionTriggerWakeupSeconds=43200
+                    maxFileOpeningThreads=16 maxLogFileSize=0
                     maxManifestFileSize=1073741824 maxOpenFiles=-1 maxSubcompactions=1
                     maxTotalWalSize=0 maxWriteBatchGroupSizeBytes=1048576 openFilesAsync=false
                     paranoidChecks=true persistStatsToDisk=false randomAccessMaxBufferSize=1048576
@@ -60,6 +62,7 @@ final class OptionDefaults {
                     maxWriteBufferNumberToMaintain=0 memtableHugePageSize=0
                     memtableMaxRangeDeletions=0 memtablePrefixBloomSizeRatio=0.0
                     memtableWholeKeyFiltering=false minBlobSize=0 minWriteBufferNumberToMerge=1
+                    minTombstonesForRangeConversion=0 readTriggeredCompactionThreshold=0.0
                     numLevels=7 optimizeFiltersForHits=false paranoidFileChecks=false
                     periodicCompactionSeconds=-2 prepopulateBlobCache=0 reportBgIoStats=false
                     softPendingCompactionBytesLimit=68719476736 targetFileSizeBase=67108864
@@ -74,7 +77,8 @@ final class OptionDefaults {
                     asyncIo=false autoPrefixMode=false backgroundPurgeOnIteratorCleanup=false
                     deadline=0 disableWAL=false fillCache=true ignoreMissingColumnFamilies=false
                     ignoreRangeDeletions=false ingestBehind=false ioTimeout=0 iterStartTs=0
-                    iterateLowerBound=0 iterateUpperBound=0 lowPri=false managed=false
+                    iterateLowerBound=0 iterateUpperBound=0 listenerWait=false
+                    lowPri=false managed=false
                     maxSkippableInternalKeys=0 memtableInsertHintPerBatch=false moveFiles=false
                     noSlowdown=false pinData=false prefixSameAsStart=false readTier=0
                     readaheadSize=0 snapshot=0 snapshotConsistency=true sync=false tailing=false
@@ -84,7 +88,8 @@ final class OptionDefaults {
 
     private OptionDefaults() {}
 
-    private static Map<String, Object> table(String settings) {
+    /// Reads `name=value …`.
+    static Map<String, Object> table(String settings) {
         var values = new HashMap<String, Object>();
         for (var setting : settings.split("\\s+")) {
             var parts = setting.split("=", 2);

@@ -1,43 +1,70 @@
 package io.faultline.substitute.rocksdb;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// The native methods of objects that affect only speed or memory use, such as caches and filters.
-/// They remember what is set, and measure nothing.
+/// The native methods of objects that only hold settings. They remember what is set, and measure
+/// nothing. A setting affects only speed or memory use, or else a feature that is refused when it
+/// is used, such as transactions.
 final class TuningCalls {
 
+    /// `PlainTableConfig` is not among them, because its tables cannot be iterated backwards.
     private static final Set<String> CLASSES =
             Set.of(
-                    "BlockBasedTableConfig",
-                    "BloomFilter",
-                    "Cache",
-                    "ClockCache",
+                    """
+                    BackupEngineOptions BlockBasedTableConfig BloomFilter Cache ClockCache
+                    CompactRangeOptions CompactionOptions CompactionOptionsFIFO
+                    CompactionOptionsUniversal ComparatorOptions CompressionOptions
+                    ConcurrentTaskLimiterImpl ConfigOptions Env EnvOptions
+                    HashLinkedListMemTableConfig HashSkipListMemTableConfig HyperClockCache
+                    ImportColumnFamilyOptions LRUCache Logger OptimisticTransactionOptions
+                    PersistentCache RateLimiter RestoreOptions SkipListMemTableConfig SstFileManager
+                    SstPartitionerFixedPrefixFactory StdErrLogger TablePropertiesCollectorFactory
+                    TransactionDBOptions TransactionOptions VectorMemTableConfig WriteBufferManager
+                    """
+                            .split("\\s+"));
+
+    /// The initial values that are not zero or false, by class.
+    private static final Map<String, String> DEFAULTS =
+            Map.of(
+                    "BackupEngineOptions",
+                    "backupLogFiles=true shareFilesWithChecksum=true shareTableFiles=true sync=true"
+                            + " maxBackgroundOperations=1 callbackTriggerIntervalSize=4194304",
                     "CompactRangeOptions",
+                    "targetLevel=-1 bottommostLevelCompaction=1",
+                    "CompactionOptions",
+                    "outputFileSizeLimit=-1 compression=127",
                     "CompactionOptionsFIFO",
+                    "maxTableFilesSize=1073741824",
                     "CompactionOptionsUniversal",
+                    "compressionSizePercent=-1 maxMergeWidth=-1 maxSizeAmplificationPercent=200"
+                            + " minMergeWidth=2 sizeRatio=1 stopStyle=1",
                     "ComparatorOptions",
+                    "useDirectBuffer=true maxReusedBufferSize=64 reusedSynchronisationType=1",
                     "CompressionOptions",
-                    "ConcurrentTaskLimiterImpl",
-                    "ConfigOptions",
-                    "Env",
+                    "level=32767 windowBits=-14",
                     "EnvOptions",
-                    "HyperClockCache",
-                    "LRUCache",
-                    "Logger",
-                    "RateLimiter",
-                    "SkipListMemTableConfig",
-                    "SstFileManager",
-                    "SstPartitionerFixedPrefixFactory",
-                    "StdErrLogger",
-                    "TablePropertiesCollectorFactory",
-                    "WriteBufferManager");
+                    "allowFallocate=true fallocateWithKeepSize=true setFdCloexec=true"
+                            + " compactionReadaheadSize=2097152 randomAccessMaxBufferSize=1048576"
+                            + " writableFileMaxBufferSize=1048576",
+                    "TransactionDBOptions",
+                    "defaultLockTimeout=1000 maxNumLocks=-1 numStripes=16"
+                            + " transactionLockTimeout=1000",
+                    "TransactionOptions",
+                    "deadlockDetectDepth=50 expiration=-1 lockTimeout=-1");
 
-    private static final long DEFAULT_ENV = NativeHandles.add(new Settings(new HashMap<>()));
+    /// The getters that return the arguments of a constructor, in their order; `_` skips one.
+    private static final Map<String, String> ARGUMENTS =
+            Map.of(
+                    "BackupEngineOptions", "backupDir",
+                    "ConcurrentTaskLimiterImpl", "name",
+                    "RateLimiter", "bytesPerSecond",
+                    "SstFileManager", "_ _ deleteRateBytesPerSecond maxTrashDBRatio");
 
-    private record Settings(Map<String, Object> values) {}
+    private static final long DEFAULT_ENV = NativeHandles.add(new Settings("Env", new HashMap<>()));
+
+    private record Settings(String owner, Map<String, Object> values) {}
 
     private TuningCalls() {}
 
@@ -45,8 +72,13 @@ final class TuningCalls {
         return DEFAULT_ENV;
     }
 
+    /// The simple name of the class that created the object behind an argument.
+    static String classOf(NativeCall call, int index) {
+        return call.handle(index, Settings.class).owner();
+    }
+
     static Object execute(NativeCall call) {
-        var name = call.method().toLowerCase(Locale.ROOT);
+        var name = OptionSet.key(call.method());
         if (!CLASSES.contains(call.owner().getSimpleName())
                 || name.equals("setmaxallowedspaceusage") && call.number(1) != 0) {
             throw call.unsupported();
@@ -55,16 +87,31 @@ final class TuningCalls {
             return DEFAULT_ENV;
         }
         if (name.startsWith("new") || name.startsWith("createnew")) {
-            return NativeHandles.add(new Settings(new HashMap<>()));
+            return NativeHandles.add(create(call));
         }
         var values = call.self(Settings.class).values();
         synchronized (values) {
-            if (name.startsWith("set")) {
+            if (name.startsWith("set") && call.arguments().size() > 1) {
                 values.put(name.substring(3), call.arguments().get(1));
                 return null;
             }
-            var value = values.get(name.startsWith("get") ? name.substring(3) : name);
+            var value = values.get(name.replaceFirst("^(get|is)", ""));
             return value == null ? call.zero() : value;
         }
+    }
+
+    private static Settings create(NativeCall call) {
+        var owner = call.owner().getSimpleName();
+        var values = new HashMap<String, Object>();
+        if (DEFAULTS.containsKey(owner)) {
+            values.putAll(OptionDefaults.table(DEFAULTS.get(owner)));
+        }
+        if (ARGUMENTS.containsKey(owner)) {
+            var getters = ARGUMENTS.get(owner).split(" ");
+            for (int i = 0; i < getters.length; i++) {
+                values.put(OptionSet.key(getters[i]), call.arguments().get(i));
+            }
+        }
+        return new Settings(owner, values);
     }
 }
