@@ -37,9 +37,10 @@ class Client {
         }
     }
 
+    /// A new cluster has version 2, so version 1 is a downgrade.
     private static void useProtocol(short version) throws InterruptedException, ExecutionException {
         try (var admin = Admin.create(Map.of("bootstrap.servers", BROKER))) {
-            var update = new FeatureUpdate(version, FeatureUpdate.UpgradeType.UPGRADE);
+            var update = new FeatureUpdate(version, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
             admin.updateFeatures(Map.of("transaction.version", update), new UpdateFeaturesOptions())
                     .all()
                     .get();

@@ -10,16 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The class path of a service. It shares nothing with the user's programs, and has no class of
-/// Faultline except the substitutes.
+/// Faultline except its substitute or starter.
 public final class ServiceClassPath {
 
-    private static final String SUBSTITUTES = "io/faultline/substitute";
-
-    private static SortedMap<String, byte[]> classes;
+    /// The class files of Faultline's packages, by package and file name.
+    private static final Map<String, SortedMap<String, byte[]>> PACKAGES = new HashMap<>();
 
     private ServiceClassPath() {}
 
@@ -29,18 +30,20 @@ public final class ServiceClassPath {
     public static String of(ServiceKind service) {
         var libraries = new Libraries(service.libraries()).classPath();
         try {
-            return service.isSubstitute()
-                    ? substitutes() + File.pathSeparator + libraries
+            var own = service.ownPackage();
+            return own.isPresent()
+                    ? extracted(own.get()) + File.pathSeparator + libraries
                     : libraries;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static synchronized Path substitutes() throws IOException {
-        if (classes == null) {
-            classes = read();
+    private static synchronized Path extracted(String packageName) throws IOException {
+        if (!PACKAGES.containsKey(packageName)) {
+            PACKAGES.put(packageName, read(packageName.replace('.', '/')));
         }
+        var classes = PACKAGES.get(packageName);
         var key = new StringBuilder();
         classes.forEach((name, bytes) ->
                 key.append(name).append(new String(bytes, StandardCharsets.ISO_8859_1)));
@@ -54,7 +57,7 @@ public final class ServiceClassPath {
                 });
     }
 
-    private static SortedMap<String, byte[]> read() throws IOException {
+    private static SortedMap<String, byte[]> read(String directory) throws IOException {
         try {
             var own =
                     Path.of(
@@ -64,19 +67,19 @@ public final class ServiceClassPath {
                                     .getLocation()
                                     .toURI());
             if (Files.isDirectory(own)) {
-                return read(own);
+                return read(own, directory);
             }
             try (var jar = FileSystems.newFileSystem(own)) {
-                return read(jar.getPath("/"));
+                return read(jar.getPath("/"), directory);
             }
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static SortedMap<String, byte[]> read(Path root) throws IOException {
+    private static SortedMap<String, byte[]> read(Path root, String directory) throws IOException {
         var found = new TreeMap<String, byte[]>();
-        try (var all = Files.walk(root.resolve(SUBSTITUTES))) {
+        try (var all = Files.walk(root.resolve(directory))) {
             for (var file : all.filter(Files::isRegularFile).toList()) {
                 found.put(root.relativize(file).toString(), Files.readAllBytes(file));
             }

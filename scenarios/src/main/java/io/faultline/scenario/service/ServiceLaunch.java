@@ -1,9 +1,15 @@
 package io.faultline.scenario.service;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// How one host of a service starts.
 ///
@@ -16,9 +22,28 @@ public record ServiceLaunch(
         Map<String, String> properties,
         Map<String, String> files) {
 
+    static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
+
     public ServiceLaunch {
         arguments = List.copyOf(arguments);
         properties = Collections.unmodifiableMap(new TreeMap<>(properties));
         files = Collections.unmodifiableMap(new TreeMap<>(files));
+    }
+
+    /// Settings as lines of a properties file, in which the last value of a key wins.
+    static String lines(Map<String, String> settings) {
+        var properties = new Properties();
+        properties.putAll(settings);
+        var text = new ByteArrayOutputStream();
+        try {
+            properties.store(text, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString(StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> !line.startsWith("#")) // The current date.
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 }

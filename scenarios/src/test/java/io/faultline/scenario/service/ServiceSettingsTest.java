@@ -1,0 +1,102 @@
+package io.faultline.scenario.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.substitute.postgres.InitialSettings;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/// The manual lists exactly the settings in which a service differs from a default installation.
+class ServiceSettingsTest {
+
+    /// What Faultline sets to the value that the server has by default, or in the file that it
+    /// ships with.
+    private static final String STANDARD =
+            """
+            process.roles=broker,controller
+            controller.listener.names=CONTROLLER
+            tickTime=2000
+            initLimit=10
+            syncLimit=5
+            clientPort=2181
+            application_name=
+            client_min_messages=notice
+            default_transaction_isolation=read committed
+            default_transaction_read_only=off
+            extra_float_digits=1
+            idle_in_transaction_session_timeout=0
+            integer_datetimes=on
+            intervalstyle=postgres
+            lock_timeout=0
+            max_connections=100
+            max_index_keys=32
+            role=none
+            search_path="$user", public
+            standard_conforming_strings=on
+            statement_timeout=0
+            synchronous_commit=on
+            """;
+
+    private static Map<String, String> parse(String text) throws IOException {
+        var properties = new Properties();
+        properties.load(new StringReader(text));
+        var settings = new TreeMap<String, String>();
+        properties.forEach((key, value) -> settings.put("" + key, "" + value));
+        return settings;
+    }
+
+    private static Map<String, String> settings(ServiceKind service) throws IOException {
+        var hosts = service.isSubstitute() ? List.of("s") : List.of("s1", "s2", "s3");
+        var launch = service.launch(hosts.getFirst(), hosts, Map.of());
+        var settings = new TreeMap<>(launch.properties());
+        settings.putAll(
+                switch (service) {
+                    case KAFKA, ZOOKEEPER ->
+                            parse(launch.files().get(launch.arguments().getFirst()));
+                    case REDIS -> Map.of("dir", launch.arguments().getLast());
+                    case POSTGRES -> Map.of("data_directory", launch.arguments().getLast());
+                });
+        if (service == ServiceKind.POSTGRES) {
+            settings.putAll(InitialSettings.all());
+            settings.keySet().removeIf(name -> name.startsWith("server_version"));
+        }
+        return settings;
+    }
+
+    /// The rows whose value is code. The others describe behaviour that is built into a substitute.
+    private static Map<String, String> documented(String heading) throws IOException {
+        var rows = new TreeMap<String, String>();
+        Files.readAllLines(Path.of("../docs/guide/services.md")).stream()
+                .dropWhile(line -> !line.equals("### " + heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .filter(line -> line.startsWith("| `"))
+                .map(line -> line.split(" ?\\| ?"))
+                .forEach(cells -> {
+                    assertThat(cells).as("setting, value, default and reason").hasSize(5);
+                    if (cells[2].startsWith("`")) {
+                        rows.put(cells[1].replace("`", ""), cells[2].replace("`", ""));
+                    }
+                });
+        return rows;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA, Kafka", "ZOOKEEPER, ZooKeeper", "POSTGRES, PostgreSQL", "REDIS, Redis"})
+    void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String heading)
+            throws IOException {
+        var differences = settings(service);
+        differences.entrySet().removeAll(parse(STANDARD).entrySet());
+        assertThat(documented(heading)).isEqualTo(differences);
+    }
+}
