@@ -18,6 +18,7 @@ import io.faultline.scenario.format.NodeGroups;
 import io.faultline.scenario.program.AssertionCalls;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.Libraries;
+import io.faultline.scenario.program.Library;
 import io.faultline.scenario.program.MainClass;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramDirectories;
@@ -55,8 +56,9 @@ public record Programs(
                 Optional<String> classPath,
         @Setting(
                         "libraries to add to the class path with their dependencies, each as"
-                                + " group:artifact:version; resolved by Maven")
-                List<String> libraries,
+                            + " group:artifact:version, and the BOMs and exclusions that apply to"
+                            + " them; resolved by Maven")
+                List<Library> libraries,
         @Setting(
                         value =
                                 "the average number of field accesses, array accesses, synchronized"
@@ -390,16 +392,16 @@ public record Programs(
                 libraries(settings));
     }
 
-    private List<String> libraries(ProgramSettings settings) {
+    private List<Library> libraries(ProgramSettings settings) {
         return settings.libraries().orElse(settings.hasOwnCode() ? List.of() : libraries);
     }
 
-    private static Optional<String> joined(Optional<String> classPath, List<String> libraries) {
+    private static Optional<String> joined(Optional<String> classPath, List<Library> libraries) {
         return Stream.concat(
                         classPath.stream(),
                         libraries.isEmpty()
                                 ? Stream.empty()
-                                : Stream.of(new Libraries(libraries).classPath()))
+                                : Stream.of(Libraries.of(libraries).classPath()))
                 .reduce((one, other) -> one + File.pathSeparator + other);
     }
 

@@ -1,6 +1,9 @@
 package io.faultline.scenario.program;
 
+import io.faultline.scenario.program.BuildLayout.Role;
+
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,9 +17,9 @@ import java.util.stream.Stream;
 /// The result of a build, stored in the cache with a copy of the compiled classes. The copy stays
 /// valid when the user cleans the project or compiles another branch.
 ///
-/// @param sources the declared source locations that the project's own digest does not cover
-/// @param digest the digest of these locations
-record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String digest) {
+/// @param reported what the build tool read and wrote, and the artifacts that it used
+/// @param artifacts the digest of these artifacts
+record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String artifacts) {
 
     private static final String NAME = "modules.properties";
 
@@ -25,26 +28,22 @@ record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String dig
             List.of("spring-boot-devtools-", "spring-boot-docker-compose-");
 
     /// Builds a project, and stores the result in an empty directory.
-    static void take(ProjectBuild build, Path to) throws IOException {
+    static void take(ProjectBuild build, ProjectCopy copy, Path to) throws IOException {
         var work = Files.createDirectory(to.resolve("work"));
-        var compiled = build.compile(work, to.resolve("build.log"));
-        var root = build.root();
-        var sources =
-                compiled.sources().stream()
-                        .filter(it -> !SourceDigest.covers(root, it))
-                        .filter(it -> !SourceDigest.isGenerated(root, it))
-                        .distinct()
-                        .toList();
+        var compiled = build.compile(copy, work, to.resolve("build.log"));
+        CacheEntry.delete(work);
         var stored = new Properties();
-        stored.put("sources", ProjectModule.joined(sources));
-        stored.put("digest", SourceDigest.of(sources));
         var copies = new LinkedHashMap<Path, Path>();
+        var built = new ArrayList<>(compiled.reported().dedicated(Role.OUTPUT));
+        built.addAll(compiled.reported().dedicated(Role.SHARED_OUTPUT));
+        var jars = new ArrayList<Path>();
         int count = 0;
         for (var module : compiled.modules()) {
-            var outputs = copied(module.outputs(), root, to, copies);
+            var outputs = copied(module.outputs(), copy, built, to, copies);
             if (!outputs.isEmpty()) {
                 var key = count++ + ".";
-                var dependencies = copied(module.dependencies(), root, to, copies);
+                var dependencies = copied(module.dependencies(), copy, built, to, copies);
+                dependencies.stream().filter(it -> !it.startsWith(to)).forEach(jars::add);
                 var mains = module.mainClasses();
                 stored.put(key + "directory", module.directory().toString());
                 stored.put(key + "outputs", ProjectModule.joined(outputs));
@@ -54,14 +53,32 @@ record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String dig
                         String.join(" ", mains.isEmpty() ? MainClass.candidates(outputs) : mains));
             }
         }
+        var reported =
+                compiled.reported()
+                        .with(Role.ARTIFACT, jars.stream().flatMap(BuildSnapshot::withPom))
+                        .with(
+                                Role.ARTIFACT,
+                                build.layout(compiled.reported()).get(Role.ARTIFACT).stream());
+        reported.store(stored);
+        stored.put("artifacts", BuildInputs.ofArtifacts(reported, build.environment));
         stored.put("modules", Integer.toString(count));
         try (var out = Files.newOutputStream(to.resolve(NAME))) {
             stored.store(out, null);
         }
     }
 
+    private static Stream<Path> withPom(Path jar) {
+        var name = jar.getFileName().toString();
+        return Stream.of(jar, jar.resolveSibling(name.replaceFirst("\\.jar$", ".pom")));
+    }
+
     /// A class path in which the build's own products are replaced by copies.
-    private static List<Path> copied(List<Path> places, Path root, Path to, Map<Path, Path> copies)
+    private static List<Path> copied(
+            List<Path> places,
+            ProjectCopy project,
+            List<Path> outputs,
+            Path to,
+            Map<Path, Path> copies)
             throws IOException {
         var result = new ArrayList<Path>();
         for (var place : places) {
@@ -71,11 +88,16 @@ record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String dig
                     || DEVELOPMENT_ONLY.stream().anyMatch(name::startsWith)) {
                 continue;
             }
-            boolean isProduct = Files.isDirectory(place) || SourceDigest.isGenerated(root, place);
+            var original = project.original(place);
+            boolean isProduct =
+                    Files.isDirectory(place)
+                            || !Files.isRegularFile(original)
+                            || Files.mismatch(place, original) >= 0
+                            || BuildLayout.isWithin(original, outputs);
             if (isProduct && !copies.containsKey(place)) {
                 copies.put(place, copy(place, to.resolve("" + copies.size()).resolve(name)));
             }
-            result.add(copies.getOrDefault(place, place));
+            result.add(copies.getOrDefault(place, original));
         }
         return result;
     }
@@ -83,7 +105,7 @@ record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String dig
     private static Path copy(Path from, Path to) throws IOException {
         var real = from.toRealPath();
         Files.createDirectories(to.getParent());
-        try (var files = Files.walk(real)) {
+        try (var files = Files.walk(real, FileVisitOption.FOLLOW_LINKS)) {
             for (var file : files.toList()) {
                 Files.copy(file, to.resolve(real.relativize(file)));
             }
@@ -100,8 +122,8 @@ record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String dig
                 IntStream.range(0, Integer.parseInt(stored.getProperty("modules")))
                         .mapToObj(number -> module(stored, number + "."))
                         .toList(),
-                ProjectModule.split(stored.getProperty("sources")),
-                stored.getProperty("digest"));
+                BuildLayout.read(stored),
+                stored.getProperty("artifacts"));
     }
 
     private static ProjectModule module(Properties stored, String key) {
@@ -114,11 +136,15 @@ record BuildSnapshot(List<ProjectModule> modules, List<Path> sources, String dig
                         .toList());
     }
 
-    /// Whether its class paths still exist and the declared sources are unchanged.
-    boolean isCurrent() throws IOException {
+    /// Whether its class paths still exist.
+    boolean exists() {
         return modules.stream()
-                        .flatMap(module -> ProjectModule.split(module.classPath()).stream())
-                        .allMatch(Files::exists)
-                && SourceDigest.of(sources).equals(digest);
+                .flatMap(module -> ProjectModule.split(module.classPath()).stream())
+                .allMatch(Files::exists);
+    }
+
+    /// Whether it exists, and the artifacts that it was built with are unchanged.
+    boolean isCurrent(BuildEnvironment environment) {
+        return exists() && BuildInputs.ofArtifacts(reported, environment).equals(artifacts);
     }
 }

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
@@ -47,7 +49,7 @@ public record CacheEntry(Path directory) {
                                 StandardOpenOption.WRITE)) {
                     lock.lock();
                     if (!isIntact()) {
-                        delete();
+                        delete(directory);
                         builder.build(Files.createDirectory(directory));
                         Files.write(directory.resolve(CHECKSUMS), checksums());
                     }
@@ -60,14 +62,19 @@ public record CacheEntry(Path directory) {
     /// Deletes the entries of a kind, except for the newest ones. Only a [Builder] may call this,
     /// because it holds the lock.
     static void keepNewest(String kind, int count) throws IOException {
+        for (var entry : newestFirst(kind).stream().skip(count).toList()) {
+            delete(entry);
+        }
+    }
+
+    /// The directories of the entries of a kind, whether they are intact or not.
+    static List<Path> newestFirst(String kind) throws IOException {
         try (var all = Files.list(UserCache.folder())) {
-            var older =
-                    all.filter(entry -> entry.getFileName().toString().startsWith(kind + "-"))
-                            .sorted(Comparator.comparing(entry -> -entry.toFile().lastModified()))
-                            .skip(count);
-            for (var entry : older.toList()) {
-                new CacheEntry(entry).delete();
-            }
+            return all.filter(entry -> entry.getFileName().toString().startsWith(kind + "-"))
+                    .map(entry -> Map.entry(entry, -entry.toFile().lastModified()))
+                    .sorted(Map.Entry.comparingByValue())
+                    .map(Map.Entry::getKey)
+                    .toList();
         }
     }
 
@@ -98,7 +105,8 @@ public record CacheEntry(Path directory) {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void delete() throws IOException {
+    /// Deletes a directory, without following symbolic links.
+    static void delete(Path directory) throws IOException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             try (var all = Files.walk(directory)) {
                 for (var file : all.sorted(Comparator.reverseOrder()).toList()) {

@@ -1,5 +1,7 @@
 package io.faultline.scenario.program;
 
+import io.faultline.scenario.program.BuildLayout.Role;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +18,8 @@ final class GradleBuild extends ProjectBuild {
 
     private static final String SCRIPT = "class-path.gradle";
 
-    GradleBuild(Path directory) {
-        super(directory, "Gradle", "gradle");
+    GradleBuild(Path directory, BuildEnvironment environment) {
+        super(directory, environment, "Gradle", "gradle");
     }
 
     static boolean hasScript(Path directory) {
@@ -38,38 +40,70 @@ final class GradleBuild extends ProjectBuild {
     }
 
     @Override
-    Compiled compile(Path work, Path log) throws IOException {
+    BuildLayout declared(BuildLayout reported) {
+        return GradleLayout.of(root(), environment, reported);
+    }
+
+    @Override
+    Optional<List<String>> installed() {
+        return environment.command("gradle").map(BuildEnvironment::script);
+    }
+
+    /// The copy is replaced between builds, so a daemon must not remember the state of its files.
+    @Override
+    Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException {
         var script = work.resolve(SCRIPT);
         try (var in = GradleBuild.class.getResourceAsStream(SCRIPT)) {
             Files.copy(in, script);
         }
         var reports = Files.createDirectory(work.resolve("modules"));
+        var layouts = Files.createDirectory(work.resolve("layouts"));
         run(
+                copy,
                 directory,
                 List.of(
                         "--console=plain",
                         "--init-script",
                         script.toString(),
                         "-Dorg.gradle.configuration-cache=false",
-                        "-Pfaultline.reports=" + reports,
+                        "-Dorg.gradle.vfs.watch=false",
+                        "-Dfaultline.work=" + work,
                         "faultlineClassPath"),
                 log);
         var modules = new ArrayList<ProjectModule>();
-        var sources = new ArrayList<Path>();
-        for (var file : ClassPath.files(reports).stream().sorted().toList()) {
+        for (var report : read(reports)) {
+            modules.add(
+                    new ProjectModule(
+                            copy.original(Path.of(report.getProperty("directory"))),
+                            paths(report, "outputs").toList(),
+                            paths(report, "dependencies").toList(),
+                            Stream.ofNullable(report.getProperty("main")).toList()));
+        }
+        var layout = BuildLayout.EMPTY;
+        for (var report : read(layouts)) {
+            layout =
+                    copy.withOutputs(layout, paths(report, "outputs"))
+                            .with(Role.PROJECT, paths(report, "projects").map(copy::original))
+                            .with(Role.INPUT, paths(report, "inputs").map(copy::original))
+                            .with(Role.REPOSITORY, paths(report, "home").map(copy::original));
+        }
+        return new Compiled(modules, layout);
+    }
+
+    private static List<Properties> read(Path directory) throws IOException {
+        var reports = new ArrayList<Properties>();
+        for (var file : ClassPath.files(directory).stream().sorted().toList()) {
             var report = new Properties();
             try (var in = Files.newInputStream(file)) {
                 report.load(in);
             }
-            modules.add(
-                    new ProjectModule(
-                            Path.of(report.getProperty("directory")),
-                            ProjectModule.split(report.getProperty("outputs")),
-                            ProjectModule.split(report.getProperty("dependencies")),
-                            Stream.ofNullable(report.getProperty("main")).toList()));
-            sources.addAll(ProjectModule.split(report.getProperty("sources")));
+            reports.add(report);
         }
-        return new Compiled(modules, sources);
+        return reports;
+    }
+
+    private static Stream<Path> paths(Properties report, String key) {
+        return ProjectModule.split(report.getProperty(key, "")).stream();
     }
 
     /// A compiler's error, or else Gradle's account of the failure.

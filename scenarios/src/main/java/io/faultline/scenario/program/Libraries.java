@@ -9,61 +9,93 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Libraries of Maven repositories. The user's own Maven finds them and all that they need, so they
-/// come from where it is set up to get them.
+/// Libraries from Maven repositories. The user's own Maven resolves them and their dependencies, so
+/// its mirrors and credentials apply.
 ///
-/// @param names each as `group:artifact:version`
-public record Libraries(List<String> names) {
-
-    private static final Pattern NAME = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.-]+");
-
-    private static final String MAVEN =
-            System.getProperty("os.name").startsWith("Windows") ? "mvn.cmd" : "mvn";
+/// @param artifacts each as `group:artifact:version`, or without a version that a BOM has
+/// @param boms each as `group:artifact:version`; the first that has a version decides
+/// @param exclusions each as `group:artifact`
+public record Libraries(List<String> artifacts, List<String> boms, List<String> exclusions) {
 
     private static final String PROJECT =
             """
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>programs</groupId><artifactId>programs</artifactId><version>1</version>
+              <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
               <dependencies>%s</dependencies>
             </project>
             """;
 
-    private static final String LIBRARY =
-            "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>"
-                    + "</dependency>";
+    private static final List<String> COORDINATES = List.of("groupId", "artifactId", "version");
 
     public Libraries {
-        names = List.copyOf(names);
-        for (var name : names) {
-            if (!NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException(
-                        "a library must be group:artifact:version, as in org.apache.zookeeper:zookeeper:3.9.6; got '%s'"
-                                .formatted(name));
-            }
+        artifacts = List.copyOf(artifacts);
+        boms = List.copyOf(boms);
+        exclusions = List.copyOf(exclusions);
+        if (artifacts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "libraries must have at least one group:artifact:version; a BOM or an exclusion"
+                            + " applies only to the libraries in the same list");
+        }
+        var unversioned = artifacts.stream().filter(Libraries::lacksVersion).findFirst();
+        if (boms.isEmpty() && unversioned.isPresent()) {
+            throw new IllegalArgumentException(
+                    "a library must be group:artifact:version, unless the list has a { bom: group:artifact:version }; got '%s'"
+                            .formatted(unversioned.get()));
         }
     }
 
-    /// Their jars, as a class path. It is kept, since Maven takes seconds to find it.
+    /// @param artifacts each as `group:artifact:version`
+    public Libraries(List<String> artifacts) {
+        this(artifacts, List.of(), List.of());
+    }
+
+    /// The libraries of a scenario's list.
     ///
-    /// @throws IllegalArgumentException if Maven does not
+    /// @throws IllegalArgumentException if the entries do not fit together
+    public static Libraries of(List<Library> entries) {
+        return new Libraries(
+                all(entries, Library::artifact),
+                all(entries, Library::bom),
+                all(entries, Library::exclude));
+    }
+
+    private static List<String> all(
+            List<Library> entries, Function<Library, Optional<String>> key) {
+        return entries.stream().flatMap(entry -> key.apply(entry).stream()).toList();
+    }
+
+    private static boolean lacksVersion(String artifact) {
+        return artifact.split(":").length < COORDINATES.size();
+    }
+
+    /// Their jars, as a class path. It is cached, because Maven takes seconds to resolve it.
+    ///
+    /// @throws IllegalArgumentException if Maven cannot resolve them
     public String classPath() {
-        var entry = CacheEntry.of("classpath", names.toString());
+        return classPath(BuildEnvironment.current());
+    }
+
+    String classPath(BuildEnvironment environment) {
+        var entry = CacheEntry.of("classpath", toString());
         try {
-            if (!areThere(read(entry))) {
+            if (!areThere(read(entry, environment))) {
                 entry.invalidate();
             }
-            return read(entry);
+            return read(entry, environment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private String read(CacheEntry entry) throws IOException {
-        var kept = entry.get(to -> Files.writeString(to.resolve("classpath"), find()));
+    private String read(CacheEntry entry, BuildEnvironment environment) throws IOException {
+        var kept =
+                entry.get(to -> Files.writeString(to.resolve("classpath"), resolve(environment)));
         return Files.readString(kept.resolve("classpath"));
     }
 
@@ -72,54 +104,83 @@ public record Libraries(List<String> names) {
                 .allMatch(jar -> Files.exists(Path.of(jar)));
     }
 
-    private String find() throws IOException {
+    private String pom() {
+        var excluded = "<exclusions>" + elements("exclusion", exclusions, "") + "</exclusions>";
+        return PROJECT.formatted(
+                elements("dependency", boms, "<type>pom</type><scope>import</scope>"),
+                elements("dependency", artifacts, excluded));
+    }
+
+    private static String elements(String name, List<String> coordinates, String rest) {
+        return coordinates.stream()
+                .map(it -> "<%1$s>%2$s%3$s</%1$s>".formatted(name, coordinates(it), rest))
+                .collect(Collectors.joining());
+    }
+
+    private static String coordinates(String text) {
+        var parts = text.split(":");
+        var xml = new StringBuilder();
+        for (int i = 0; i < parts.length; i++) {
+            xml.append("<%1$s>%2$s</%1$s>".formatted(COORDINATES.get(i), parts[i]));
+        }
+        return xml.toString();
+    }
+
+    private String resolve(BuildEnvironment environment) throws IOException {
+        var installed = MavenCommand.find(environment).orElseThrow(() -> noMaven(null));
+        var command = new ArrayList<>(installed.words());
         var folder = Files.createTempDirectory("faultline-libraries-");
-        var project = folder.resolve("pom.xml");
         var found = folder.resolve("classpath");
         try {
-            Files.writeString(
-                    project,
-                    PROJECT.formatted(
-                            names.stream()
-                                    .map(name -> LIBRARY.formatted((Object[]) name.split(":")))
-                                    .collect(Collectors.joining())));
-            var maven =
-                    start(
+            command.addAll(
+                    List.of(
                             "-B",
                             "-q",
                             "-f",
-                            project.toString(),
+                            Files.writeString(folder.resolve(Pom.NAME), pom()).toString(),
                             "dependency:build-classpath",
                             "-DincludeScope=runtime",
-                            "-Dmdep.outputFile=" + found);
+                            "-Dmdep.outputFile=" + found));
+            var maven = start(environment.process(command, installed.directory()));
             maven.getOutputStream().close();
-            var said = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (maven.onExit().join().exitValue() != 0) {
-                throw new IllegalArgumentException(
-                        "Maven cannot resolve the libraries: "
-                                + said.lines()
-                                        .filter(line -> line.contains("ERROR"))
-                                        .findFirst()
-                                        .orElse(said));
+                throw failure(output);
             }
             return Files.readString(found).strip();
         } finally {
-            Files.deleteIfExists(project);
-            Files.deleteIfExists(found);
-            Files.delete(folder);
+            CacheEntry.delete(folder);
         }
     }
 
-    private static Process start(String... arguments) {
-        var command = new ArrayList<>(List.of(MAVEN));
-        command.addAll(List.of(arguments));
+    /// Positions in the generated POM mean nothing to the user.
+    private IllegalArgumentException failure(String output) {
+        var error =
+                MavenCommand.firstError(output.lines().toList())
+                        .orElse(output.strip())
+                        .replaceFirst("\\.? @ line \\d+, column \\d+.*", "");
+        var remedy =
+                artifacts.stream()
+                        .filter(it -> lacksVersion(it) && error.contains(" " + it + ":jar "))
+                        .map("; give %s a version, or add a BOM that lists it"::formatted)
+                        .findFirst();
+        return new IllegalArgumentException(
+                "Maven cannot resolve the libraries: " + error + remedy.orElse(""));
+    }
+
+    private static Process start(ProcessBuilder maven) {
         try {
-            return new ProcessBuilder(command).redirectErrorStream(true).start();
+            return maven.start();
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "libraries requires Maven, which cannot be started; install it, or put the jars"
-                            + " in a directory and use classPath: lib/*",
-                    e);
+            throw noMaven(e);
         }
+    }
+
+    private static IllegalArgumentException noMaven(IOException cause) {
+        return new IllegalArgumentException(
+                "libraries, services and Kafka clients require Maven, which cannot be started; put"
+                    + " mvn on the PATH, add the wrapper mvnw to the project, or put the jars in a"
+                    + " directory and use classPath: lib/*",
+                cause);
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.scenario.program;
 
+import io.faultline.scenario.program.BuildLayout.Role;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +14,37 @@ import java.util.stream.Stream;
 /// Builds a Maven project, together with the modules of its reactor that it depends on.
 final class MavenBuild extends ProjectBuild {
 
-    private static final String ERROR = "[ERROR]";
+    /// Separates the directories in the path of a module's class path file.
+    private static final String NEXT = "/@next";
 
-    /// Separates a module's directory from its output directory in the path of its class path file.
-    private static final String OUTPUT = "@output";
+    /// Maven expands this for each module, so the path of the file reveals these directories.
+    private static final String DIRECTORIES =
+            String.join(
+                    NEXT,
+                    "${project.basedir}",
+                    "${project.build.outputDirectory}",
+                    "${project.build.directory}",
+                    "${settings.localRepository}");
 
     private final Path root;
 
-    MavenBuild(Path directory) {
-        super(directory, "Maven", "mvn");
+    /// What Maven reported for one module.
+    private record Report(
+            Path module, Path classes, Path output, Path repository, List<Path> classPath) {
+
+        static Report read(Path work, Path file) throws IOException {
+            var parts = ("/" + work.relativize(file.getParent())).split(NEXT, -1);
+            return new Report(
+                    Path.of(parts[0]),
+                    Path.of(parts[1]),
+                    Path.of(parts[2]),
+                    Path.of(parts[3]),
+                    ProjectModule.split(Files.readString(file)));
+        }
+    }
+
+    MavenBuild(Path directory, BuildEnvironment environment) {
+        super(directory, environment, "Maven", "mvn");
         this.root =
                 upwardsFrom(directory)
                         .filter(at -> at.equals(directory) || aggregates(at, directory))
@@ -29,7 +53,7 @@ final class MavenBuild extends ProjectBuild {
     }
 
     private static boolean aggregates(Path aggregator, Path module) {
-        return new Pom(aggregator).allModules().contains(module);
+        return Pom.in(aggregator).allModules().contains(module);
     }
 
     @Override
@@ -37,11 +61,20 @@ final class MavenBuild extends ProjectBuild {
         return root;
     }
 
-    /// The phase is `test-compile`, with the tests skipped, because the dependency plugin also
-    /// resolves test jars of sibling modules. Maven expands the name of the output file for each
-    /// module, so one invocation reveals the output directories as well.
     @Override
-    Compiled compile(Path work, Path log) throws IOException {
+    BuildLayout declared(BuildLayout reported) {
+        return MavenLayout.of(root, environment, reported);
+    }
+
+    @Override
+    Optional<List<String>> installed() {
+        return MavenCommand.find(environment).map(MavenCommand::words);
+    }
+
+    /// The phase is `test-compile`, with the tests skipped, because the dependency plugin also
+    /// resolves test jars of sibling modules.
+    @Override
+    Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException {
         var arguments =
                 new ArrayList<>(
                         List.of(
@@ -50,29 +83,30 @@ final class MavenBuild extends ProjectBuild {
                                 "-Dmaven.test.skip=true",
                                 "-DincludeScope=runtime",
                                 "-Dmdep.regenerateFile=true",
-                                "-Dmdep.outputFile=%s${project.basedir}/%s${project.build.outputDirectory}/classpath"
-                                        .formatted(work, OUTPUT),
+                                "-Dmdep.outputFile=" + work + DIRECTORIES + "/classpath",
                                 "test-compile",
                                 "dependency:build-classpath"));
-        var pom = new Pom(directory);
+        var pom = Pom.in(directory);
         if (!root.equals(directory)) {
             var selected = pom.activeModules().stream().map(it -> root.relativize(it).toString());
             arguments.addAll(List.of("-am", "-pl", selected.collect(Collectors.joining(","))));
         }
-        run(root, arguments, log);
+        run(copy, root, arguments, log);
+        var reports = new ArrayList<Report>();
+        for (var file : ClassPath.files(work)) {
+            reports.add(Report.read(work, file));
+        }
         var modules = new ArrayList<ProjectModule>();
         for (var module : pom.allModules()) {
-            var outputs = Path.of(work + module.toString(), OUTPUT);
-            for (var file : Files.exists(outputs) ? ClassPath.files(outputs) : List.<Path>of()) {
-                modules.add(
-                        new ProjectModule(
-                                module,
-                                List.of(
-                                        root.getRoot()
-                                                .resolve(outputs.relativize(file.getParent()))),
-                                ProjectModule.split(Files.readString(file)),
-                                new Pom(module).mainClass().stream().toList()));
-            }
+            reports.stream()
+                    .filter(report -> copy.original(report.module).equals(module))
+                    .map(report ->
+                            new ProjectModule(
+                                    module,
+                                    List.of(report.classes),
+                                    report.classPath,
+                                    Pom.in(module).mainClass().stream().toList()))
+                    .forEach(modules::add);
         }
         if (modules.isEmpty()) {
             throw failure(
@@ -80,23 +114,22 @@ final class MavenBuild extends ProjectBuild {
                             + " maven-dependency-plugin into its executions",
                     log);
         }
-        var sources =
-                new Pom(root)
-                        .allModules().stream()
-                                .flatMap(module ->
-                                        Stream.concat(
-                                                new Pom(module).sources(),
-                                                Stream.of(module)
-                                                        .filter(it -> !it.startsWith(root))));
-        return new Compiled(modules, sources.toList());
+        return new Compiled(modules, layout(copy, reports));
+    }
+
+    private static BuildLayout layout(ProjectCopy copy, List<Report> reports) {
+        var layout =
+                BuildLayout.EMPTY
+                        .with(Role.PROJECT, reports.stream().map(it -> copy.original(it.module)))
+                        .with(
+                                Role.REPOSITORY,
+                                reports.stream().map(it -> copy.original(it.repository)));
+        return copy.withOutputs(
+                layout, reports.stream().flatMap(it -> Stream.of(it.classes, it.output)));
     }
 
     @Override
     Optional<String> firstError(List<String> output) {
-        return output.stream()
-                .filter(line -> line.startsWith(ERROR) || line.startsWith("[FATAL]"))
-                .map(line -> line.substring(ERROR.length()).replace("-> [Help 1]", "").strip())
-                .filter(line -> !line.isEmpty() && !line.endsWith(":"))
-                .findFirst();
+        return MavenCommand.firstError(output);
     }
 }

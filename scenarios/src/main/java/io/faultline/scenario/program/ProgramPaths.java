@@ -65,6 +65,7 @@ public record ProgramPaths(Inputs inputs) {
             }
         }
         options.remark();
+        MavenCommand.searchFrom(folder(programs.place()));
         return scenario.with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
                 .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));

@@ -27,7 +27,7 @@ public record ProgramSettings(
                 Optional<String> main,
         @Setting(
                         "the directory of a Maven or Gradle project, which is compiled when its"
-                                + " sources change and provides the class path; default: none")
+                                + " inputs change and provides the class path; default: none")
                 Optional<String> project,
         @Setting("a backing service to run instead of your own code; default: none")
                 Optional<ServiceKind> service,
@@ -48,9 +48,9 @@ public record ProgramSettings(
         @Setting("the program's class path, in java's syntax; default: programs.classPath")
                 Optional<String> classPath,
         @Setting(
-                        "the program's libraries, each as group:artifact:version; default:"
+                        "the program's libraries, as in programs.libraries; default:"
                             + " programs.libraries, or none if the program has its own class path")
-                Optional<List<String>> libraries,
+                Optional<List<Library>> libraries,
         @Setting(
                         "other versions of the program, by name, to which a restart fault can"
                                 + " switch; default: none")

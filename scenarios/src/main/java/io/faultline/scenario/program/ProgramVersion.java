@@ -13,7 +13,7 @@ public record ProgramVersion(
         @Setting("the Maven or Gradle project; default: the program's code")
                 Optional<String> project,
         @Setting("the class path; default: the program's code") Optional<String> classPath,
-        @Setting("the libraries; default: the program's") Optional<List<String>> libraries) {
+        @Setting("the libraries; default: the program's") Optional<List<Library>> libraries) {
 
     public ProgramVersion {
         libraries = libraries.map(List::copyOf);

@@ -4,7 +4,6 @@ import io.faultline.scenario.format.Names;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,32 +11,50 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// A Maven or Gradle project. Its own build tool compiles it and resolves its dependencies. The
-/// result is cached by the contents of the sources, so seeds, workers and later commands share one
-/// build.
+/// result is cached by the inputs of the build, so seeds, workers and later commands share it.
 public record Project(Path directory) {
 
-    /// How many builds of a project the cache keeps.
-    private static final int KEPT = 5;
-
-    /// The snapshots that this JVM has verified, by their directory in the cache.
-    private static final Map<Path, BuildSnapshot> VERIFIED = new ConcurrentHashMap<>();
+    /// The latest build of each project that this JVM has checked, by the project's real path.
+    private static final Map<Path, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
 
     /// Whether a directory has a Maven or Gradle build file.
     public static boolean isIn(Path directory) {
         return ProjectBuild.isProject(directory);
     }
 
-    /// The module to run: the project itself, or its only submodule with a main class.
+    /// The module that [#module(Consumer)] last returned. The inputs are checked when a scenario is
+    /// read, and not again for each of its runs.
     ///
     /// @throws IllegalArgumentException if the build fails, or there is no such module
     public ProjectModule module() {
-        return module(_ -> {});
+        var real = realDirectory();
+        var known = CHECKED.get(real);
+        return known != null && known.exists() ? choose(real, known.modules()) : module(_ -> {});
     }
 
-    /// As [#module()].
+    /// The module to run: the project itself, or its only submodule with a main class. The project
+    /// is built if its inputs have changed.
     ///
     /// @param progress takes a sentence before the build tool starts
+    /// @throws IllegalArgumentException if the build fails, or there is no such module
     public ProjectModule module(Consumer<String> progress) {
+        return module(BuildEnvironment.current(), progress);
+    }
+
+    ProjectModule module(BuildEnvironment environment, Consumer<String> progress) {
+        var real = realDirectory();
+        boolean isForced = BuildCache.isForced(environment) && !CHECKED.containsKey(real);
+        try {
+            var cache = new BuildCache(ProjectBuild.of(real, environment), progress);
+            var snapshot = cache.current(isForced);
+            CHECKED.put(real, snapshot);
+            return choose(real, snapshot.modules());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path realDirectory() {
         if (!isIn(directory)) {
             throw new IllegalArgumentException(
                     "project must be a directory with a pom.xml, build.gradle or build.gradle.kts;"
@@ -45,8 +62,7 @@ public record Project(Path directory) {
                             + directory);
         }
         try {
-            var real = directory.toRealPath();
-            return choose(real, snapshot(ProjectBuild.of(real), progress).modules());
+            return directory.toRealPath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -68,33 +84,5 @@ public record Project(Path directory) {
                             .formatted(project, Names.listed(names.toList())));
         }
         return own.orElse(candidates.getFirst());
-    }
-
-    private static BuildSnapshot snapshot(ProjectBuild build, Consumer<String> progress)
-            throws IOException {
-        var kind = CacheEntry.of("project", build.directory.toString()).directory().getFileName();
-        var digest = SourceDigest.of(List.of(build.root()));
-        var entry = CacheEntry.of(kind.toString(), digest + System.getenv("MAVEN_ARGS"));
-        var known = VERIFIED.get(entry.directory());
-        if (known != null && Files.exists(entry.directory()) && known.isCurrent()) {
-            return known;
-        }
-        CacheEntry.Builder builder =
-                to -> {
-                    progress.accept("building %s with %s".formatted(build.directory, build.name()));
-                    CacheEntry.keepNewest(kind.toString(), KEPT);
-                    BuildSnapshot.take(build, to);
-                };
-        var snapshot = BuildSnapshot.read(entry.get(builder));
-        if (!snapshot.isCurrent()) {
-            entry.invalidate();
-            snapshot = BuildSnapshot.read(entry.get(builder));
-        }
-        if (digest.equals(SourceDigest.of(List.of(build.root())))) {
-            VERIFIED.put(entry.directory(), snapshot);
-        } else {
-            entry.invalidate(); // The sources changed during the build.
-        }
-        return snapshot;
     }
 }

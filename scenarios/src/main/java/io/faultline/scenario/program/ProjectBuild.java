@@ -1,5 +1,7 @@
 package io.faultline.scenario.program;
 
+import io.faultline.scenario.program.BuildLayout.Role;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,15 +18,17 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     ///
     /// @param modules those in the project's directory and below it, with the main class that the
     ///   build file declares, if any
-    /// @param sources the source locations that the build files declare
-    record Compiled(List<ProjectModule> modules, List<Path> sources) {}
+    /// @param reported what the tool read and wrote, with the paths of the original project
+    record Compiled(List<ProjectModule> modules, BuildLayout reported) {}
 
     final Path directory;
+    final BuildEnvironment environment;
     private final String name;
     private final String command;
 
-    ProjectBuild(Path directory, String name, String command) {
+    ProjectBuild(Path directory, BuildEnvironment environment, String name, String command) {
         this.directory = directory;
+        this.environment = environment;
         this.name = name;
         this.command = command;
     }
@@ -38,8 +42,10 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     }
 
     /// @param directory the real path of a project
-    static ProjectBuild of(Path directory) {
-        return isMaven(directory) ? new MavenBuild(directory) : new GradleBuild(directory);
+    static ProjectBuild of(Path directory, BuildEnvironment environment) {
+        return isMaven(directory)
+                ? new MavenBuild(directory, environment)
+                : new GradleBuild(directory, environment);
     }
 
     String name() {
@@ -49,31 +55,43 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     /// The top directory of the multi-module build that the project is part of.
     abstract Path root();
 
+    /// What the build depends on.
+    ///
+    /// @param reported what an earlier build reported; empty before the first
+    final BuildLayout layout(BuildLayout reported) {
+        return declared(reported)
+                .with(Role.TOOL, Stream.of(environment.jdkRelease()))
+                .with(Role.INPUT, upwardsFrom(root()).map(at -> at.resolve("lombok.config")));
+    }
+
+    /// Adds what the build files and the tool's settings declare.
+    abstract BuildLayout declared(BuildLayout reported);
+
+    /// The tool to run if the project has no wrapper.
+    abstract Optional<List<String>> installed();
+
     /// Runs the tool.
     ///
+    /// @param copy where it runs
     /// @param work an empty directory
     /// @param log where the tool's output goes
     /// @throws IllegalArgumentException if the build fails
-    abstract Compiled compile(Path work, Path log) throws IOException;
+    abstract Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException;
 
     /// The first error in the output of a failed build.
     abstract Optional<String> firstError(List<String> output);
 
     /// Runs the project's wrapper, or the installed tool if there is no wrapper.
-    void run(Path in, List<String> arguments, Path log) throws IOException {
-        var line = new ArrayList<>(launcher());
+    void run(ProjectCopy copy, Path in, List<String> arguments, Path log) throws IOException {
+        var line = new ArrayList<>(launcher(copy));
         line.addAll(arguments);
-        var process =
-                start(
-                        new ProcessBuilder(line)
-                                .directory(in.toFile())
-                                .redirectErrorStream(true)
-                                .redirectOutput(log.toFile()));
+        var process = start(environment.process(line, copy.of(in)).redirectOutput(log.toFile()));
         process.getOutputStream().close();
         int code = process.onExit().join().exitValue();
         if (code != 0) {
             var output =
                     new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                            .replace(copy.top().toString(), "")
                             .lines()
                             .map(String::strip)
                             .filter(it -> !it.isEmpty())
@@ -93,22 +111,26 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "%s cannot be started to build %s; put %s on the PATH, add the wrapper %sw to the project, or use classPath"
-                            .formatted(name, directory, command, command),
-                    e);
+            throw cannotStart(e);
         }
     }
 
-    /// A wrapper often loses its execute permission in an archive.
-    private List<String> launcher() {
+    private IllegalArgumentException cannotStart(IOException cause) {
+        return new IllegalArgumentException(
+                "%s cannot be started to build %s; put %s on the PATH, add the wrapper %sw to the project, or use classPath"
+                        .formatted(name, directory, command, command),
+                cause);
+    }
+
+    private List<String> launcher(ProjectCopy copy) {
         return upwardsFrom(directory)
                 .takeWhile(at -> at.startsWith(root()))
-                .map(at -> at.resolve(command + "w"))
+                .map(at -> copy.of(at.resolve(command + "w")))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .map(it -> Files.isExecutable(it) ? List.of("" + it) : List.of("sh", "" + it))
-                .orElse(List.of(command));
+                .map(BuildEnvironment::script)
+                .or(this::installed)
+                .orElseThrow(() -> cannotStart(null));
     }
 
     static Stream<Path> upwardsFrom(Path directory) {

@@ -79,6 +79,7 @@ final class ProjectSettings {
 
     private Optional<ProjectModule> build(Path directory, Place place) {
         try {
+            MavenCommand.searchFrom(directory);
             return Optional.of(new Project(directory).module(inputs.remarks()));
         } catch (IllegalArgumentException e) {
             inputs.problems().add(place, e.getMessage());

@@ -181,6 +181,17 @@ class ProjectTest {
                                         Map.of()))
                 .isEqualTo(scenario);
         write("search.log", "not a source");
+        var out = new PrintWriter(new StringWriter());
+        var file = root.resolve("sim/app.yaml").toString();
+        Main.run(out, out, "run", file, "--out", root.resolve("results/run").toString());
+        Main.run(
+                out,
+                out,
+                "search",
+                file,
+                "--seeds=1..2",
+                "--out",
+                root.resolve("found").toString());
         read(project);
         assertThat(remarks).singleElement().asString().startsWith("building ");
 
@@ -205,8 +216,8 @@ class ProjectTest {
         write("pom.xml", pom("app", ""));
         write(
                 "mvnw",
-                "echo >> calls; echo '[ERROR] COMPILATION ERROR :'; echo '[ERROR] A.java:[1,2] no';"
-                        + " exit 1");
+                "echo >> %s/calls; echo '[ERROR] COMPILATION ERROR :'; echo \"[ERROR] $PWD/A.java:[1,2] no\"; exit 1"
+                        .formatted(root));
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> read(".."))
                 .satisfies(e ->
@@ -221,35 +232,5 @@ class ProjectTest {
     void aDirectoryWithoutABuildIsRefused() {
         refuses(".", "project must be a directory with a pom.xml");
         refuses("../sum", "no such directory", "did you mean 'sim'?");
-    }
-
-    @Test
-    void onlyWhatABuildReadsChangesTheDigest() throws IOException {
-        write("pom.xml", pom("app", ""));
-        var digest = SourceDigest.of(List.of(root));
-        for (var file :
-                List.of(
-                        "faultline.yaml",
-                        "out/a/Server.java",
-                        "target/A.java",
-                        "logs/app.log",
-                        "src/test/java/ATest.java",
-                        ".git/index")) {
-            write(file, "x");
-            assertThat(SourceDigest.of(List.of(root))).as(file).isEqualTo(digest);
-        }
-        for (var file :
-                List.of(
-                        "src/main/resources/schema.sql",
-                        "a/src/main/java/out/A.java",
-                        "java/B.java",
-                        "a/pom.xml",
-                        ".mvn/maven.config",
-                        "gradle/libs.versions.toml")) {
-            write(file, "x");
-            var before = digest;
-            digest = SourceDigest.of(List.of(root));
-            assertThat(digest).as(file).isNotEqualTo(before);
-        }
     }
 }

@@ -1,0 +1,81 @@
+package io.faultline.scenario.program;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
+
+/// A way to start Maven.
+///
+/// @param directory the working directory. Older wrappers find their files only from their project.
+record MavenCommand(List<String> words, Path directory) {
+
+    private static final String SUFFIX =
+            System.getProperty("os.name").startsWith("Windows") ? ".cmd" : "";
+
+    private static final String ERROR = "[ERROR]";
+
+    /// The directories of the projects and scenario files that this JVM has read. Any Maven gives
+    /// the same result, so it does not matter whose wrapper runs.
+    private static final Set<Path> KNOWN = new CopyOnWriteArraySet<>();
+
+    /// Lets [#find] use a wrapper in or above a directory.
+    static void searchFrom(Path directory) {
+        KNOWN.add(directory.toAbsolutePath().normalize());
+    }
+
+    /// The installed `mvn`, or else the wrapper of a project, of the working directory or of
+    /// Faultline's own checkout.
+    static Optional<MavenCommand> find(BuildEnvironment environment) {
+        var last = Stream.concat(Stream.of(Path.of("").toAbsolutePath()), ownLocation().stream());
+        return find(environment, Stream.concat(KNOWN.stream(), last));
+    }
+
+    static Optional<MavenCommand> find(BuildEnvironment environment, Stream<Path> directories) {
+        return environment
+                .command("mvn" + SUFFIX)
+                .map(it -> new MavenCommand(List.of("" + it), Path.of("").toAbsolutePath()))
+                .or(() -> directories.flatMap(MavenCommand::wrappers).findFirst());
+    }
+
+    /// A wrapper of another user does not count, because anyone can put one in `/tmp`.
+    private static Stream<MavenCommand> wrappers(Path start) {
+        return ProjectBuild.upwardsFrom(start)
+                .map(directory -> directory.resolve("mvnw" + SUFFIX))
+                .filter(wrapper -> Files.isRegularFile(wrapper) && haveOneOwner(wrapper, start))
+                .map(it -> new MavenCommand(BuildEnvironment.script(it), it.getParent()));
+    }
+
+    private static boolean haveOneOwner(Path one, Path other) {
+        try {
+            return Files.getOwner(one).equals(Files.getOwner(other));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Optional<Path> ownLocation() {
+        try {
+            var source = MavenCommand.class.getProtectionDomain().getCodeSource();
+            return Optional.of(source.getLocation().toURI())
+                    .filter(uri -> "file".equals(uri.getScheme()))
+                    .map(Path::of);
+        } catch (URISyntaxException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The first error in the output of a failed Maven.
+    static Optional<String> firstError(List<String> output) {
+        return output.stream()
+                .filter(line -> line.startsWith(ERROR) || line.startsWith("[FATAL]"))
+                .map(line -> line.substring(ERROR.length()).replace("-> [Help 1]", "").strip())
+                .filter(line -> !line.isEmpty() && !line.endsWith(":"))
+                .findFirst();
+    }
+}

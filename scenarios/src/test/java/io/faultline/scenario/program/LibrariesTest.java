@@ -1,0 +1,134 @@
+package io.faultline.scenario.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// `libraries` lists artifacts, BOMs and exclusions, which any available Maven resolves.
+class LibrariesTest {
+
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: libraries
+            programs:
+              app:
+                main: App.java
+                libraries: [%s]
+            phases: { chaos: 1s }
+            """;
+
+    private static final String BOM = "{ bom: org.junit:junit-bom:5.14.4 }";
+
+    @TempDir private Path directory;
+
+    private Scenario read(String libraries) throws IOException {
+        Files.writeString(
+                directory.resolve("App.java"),
+                "class App { public static void main(String[] arguments) {} }");
+        var file = Files.writeString(directory.resolve("app.yaml"), SCENARIO.formatted(libraries));
+        return new ScenarioParser().parse(file);
+    }
+
+    private void refuses(String libraries, String... parts) {
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() -> read(libraries))
+                .satisfies(
+                        e -> assertThat(e.problems()).singleElement().asString().contains(parts));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a:b:1, jetty                      | 6:24 | a library must be group:artifact:version
+                    a:b:1, { bom: a:b }               | 6:24 | bom must be group:artifact:version
+                    a:b:1, { exclude: a:c:1 }         | 6:24 | without a version
+                    a:b:1, { bom: a:c:1, exclude: a:d } | 6:24 | exactly one of artifact, bom and exclude
+                    a:b:1, { boms: a:c:1 }            | 6:26 | did you mean 'bom'
+                    a:b                               | 6:16 | unless the list has a { bom:
+                    { bom: a:b:1 }                    | 6:16 | applies only to the libraries in the same list
+                    """)
+    void aMistakeIsReportedAtItsPlace(String libraries, String place, String message) {
+        refuses(libraries, "app.yaml:" + place + ":", message);
+    }
+
+    @Test
+    void theInstalledMavenComesBeforeAWrapperAboveTheScenario() throws IOException {
+        var below = Files.createDirectory(directory.resolve("sim"));
+        var environment = new BuildEnvironment(Map.of("PATH", directory.toString()));
+        assertThat(MavenCommand.find(environment, Stream.of(below))).isEmpty();
+        var wrapper = Files.createFile(directory.resolve("mvnw"));
+        assertThat(MavenCommand.find(environment, Stream.of(below)))
+                .contains(new MavenCommand(List.of("sh", wrapper.toString()), directory));
+        var installed = Files.createFile(directory.resolve("mvn"));
+        assertThat(installed.toFile().setExecutable(true)).isTrue();
+        assertThat(MavenCommand.find(environment, Stream.of(below)).orElseThrow().words())
+                .containsExactly(installed.toString());
+    }
+
+    @Test
+    void withoutMavenAWrapperIsAlwaysFoundInACheckout() {
+        assertThat(
+                        MavenCommand.find(new BuildEnvironment(Map.of()))
+                                .orElseThrow()
+                                .words()
+                                .getLast())
+                .endsWith("mvnw");
+    }
+
+    private static String classPath(Scenario scenario) {
+        var program = scenario.programs().orElseThrow().programs().get("app");
+        return Libraries.of(program.libraries().orElseThrow()).classPath();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aBomSetsVersionsAndAnExclusionRemovesADependency() throws IOException {
+        var old = "org.junit.jupiter:junit-jupiter-params:5.10.2";
+        assertThat(classPath(read(old))).contains("jupiter-api-5.10.2", "opentest4j");
+        var scenario =
+                read(
+                        String.join(
+                                ", ",
+                                BOM,
+                                old,
+                                "org.junit.platform:junit-platform-engine",
+                                "{ exclude: 'org.opentest4j:*' }"));
+        assertThat(classPath(scenario))
+                .contains("jupiter-params-5.10.2", "jupiter-api-5.14.4", "platform-engine-1.14.4")
+                .doesNotContain("opentest4j");
+        var written = ScenarioWriter.write(scenario);
+        assertThat(written).doesNotContain("artifact");
+        assertThat(
+                        new ScenarioParser()
+                                .parse(Files.writeString(directory.resolve("again.yaml"), written)))
+                .isEqualTo(scenario);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aLibraryThatNoBomListsMustHaveAVersion() {
+        refuses(BOM + ", org.slf4j:slf4j-api", "app.yaml:6:", "give org.slf4j:slf4j-api a version");
+    }
+}
