@@ -129,11 +129,15 @@ class Compile {
                             to.withField("faultlineHashCode", ConstantDescs.CD_int, 0);
                             to.withField("faultlineState", ConstantDescs.CD_int, 0);
                             to.withField("faultlineGuarded", ConstantDescs.CD_Object, 0);
+                            to.withField("faultlineInitialiser", ConstantDescs.CD_Object, 0);
                         }
-                        case "java/lang/ClassLoader" ->
-                                to.withField("faultlineReuse", ConstantDescs.CD_Object, 0);
+                        case "java/lang/ClassLoader" -> {
+                            to.withField("faultlineReuse", ConstantDescs.CD_Object, 0);
+                            to.withField("faultlineIsSerial", ConstantDescs.CD_boolean, 0);
+                        }
                         case "java/lang/VirtualThread" -> {
                             to.withField("faultlinePauses", ConstantDescs.CD_int, 0);
+                            to.withField("faultlinePins", ConstantDescs.CD_int, 0);
                             to.withField("faultlineName", ConstantDescs.CD_String, 0);
                         }
                         default -> {}

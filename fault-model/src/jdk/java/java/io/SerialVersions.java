@@ -12,6 +12,7 @@ public final class SerialVersions {
     @Hidden
     @InPlaceOf(ObjectStreamClass.class)
     public static boolean hasStaticInitializer(Class<?> type) {
+        ClassInitialisers.await(type);
         if (ClassGuards.isPending(type)) {
             NativeFrames.hasStaticInitializer(type);
         }

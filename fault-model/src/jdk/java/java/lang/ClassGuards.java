@@ -110,6 +110,9 @@ public final class ClassGuards {
     @InPlaceOf(Unsafe.class)
     public static Object allocateInstance(Unsafe unsafe, Class<?> type)
             throws InstantiationException {
+        if (type != null) {
+            ClassInitialisers.await(type);
+        }
         if (isPending(type)) {
             initialiseToAllocate(type);
         }
@@ -130,10 +133,13 @@ public final class ClassGuards {
     public static Class<?> forName0(
             String name, boolean initialise, ClassLoader loader, Class<?> caller)
             throws ClassNotFoundException {
-        if (ProgramAgents.isOfJvm(loader) || !areInUse && ReusedLoader.of(loader) == null) {
+        if (ProgramAgents.isOfJvm(loader)) {
             return Class.forName0(name, initialise, loader, caller);
         }
         var type = Class.forName0(name, false, loader, caller);
+        if (initialise) {
+            ClassInitialisers.await(type);
+        }
         var element = type;
         while (element.isArray()) {
             element = element.getComponentType();

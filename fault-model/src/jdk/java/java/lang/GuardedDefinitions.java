@@ -94,10 +94,16 @@ public final class GuardedDefinitions {
         if (GuardedClass.isDormant(type)) {
             return null;
         }
-        if (!GuardedClass.of(type).isGenerated && !Thread.holdsLock(loader)) {
+        if (!GuardedClass.of(type).isGenerated && !isLoading(loader, name)) {
             expectFirstUse(loader);
         }
         return type;
+    }
+
+    private static boolean isLoading(ClassLoader loader, String name) {
+        var isParallel = loader.parallelLockMap != null && !loader.faultlineIsSerial;
+        var lock = isParallel ? loader.parallelLockMap.get(name) : loader;
+        return lock != null && Thread.holdsLock(lock);
     }
 
     /// The same applies to packages.

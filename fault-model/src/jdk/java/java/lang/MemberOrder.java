@@ -5,6 +5,7 @@ import io.faultline.jdk.InPlaceOf;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
+import java.lang.reflect.SynchronizedMethods;
 import java.util.Arrays;
 import java.util.Comparator;
 
@@ -21,6 +22,7 @@ public final class MemberOrder implements Comparator<Executable> {
     public static Method[] getDeclaredMethods0(Class<?> type, boolean publicOnly) {
         var methods = type.getDeclaredMethods0(publicOnly);
         Arrays.sort(methods, new MemberOrder());
+        SynchronizedMethods.restore(methods);
         return methods;
     }
 

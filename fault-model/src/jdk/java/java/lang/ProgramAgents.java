@@ -17,16 +17,12 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.security.ProtectionDomain;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 
 /// Lets the [Agents] of a process take part in its class loading. Without agents, each method does
 /// what the JDK does, and stays out of stack traces.
 public final class ProgramAgents implements Agents.Internals {
-
-    /// `MethodHandleNatives.Constants.HIDDEN_CLASS`.
-    private static final int HIDDEN_CLASS = 2;
 
     private static final int OBJECT_HEADER = 12;
     private static final int OBJECT_ALIGNMENT = 8;
@@ -50,53 +46,14 @@ public final class ProgramAgents implements Agents.Internals {
         }
     }
 
-    /// Below `Lookup.defineClass`. Agents do not see hidden classes.
-    @Hidden
-    @InPlaceOf(ClassLoader.class)
-    public static Class<?> defineClass0(
-            ClassLoader loader,
-            Class<?> lookup,
-            String name,
-            byte[] bytes,
-            int from,
-            int length,
-            ProtectionDomain domain,
-            boolean initialize,
-            int flags,
-            Object data) {
-        var agents = (flags & HIDDEN_CLASS) != 0 || isOfJvm(loader) ? null : here();
-        if (agents == null) {
-            return GuardedDefinitions.define(
-                    loader, lookup, name, bytes, from, length, domain, initialize, flags, data);
-        }
-        var code =
-                transformed(loader, name, domain, Arrays.copyOfRange(bytes, from, from + length));
-        var type =
-                ClassLoader.defineClass0(
-                        loader,
-                        lookup,
-                        name,
-                        code,
-                        0,
-                        code.length,
-                        domain,
-                        initialize,
-                        flags,
-                        data);
-        agents.defined(type);
-        return type;
-    }
-
     /// Whether all processes share a loader.
-    static boolean isOfJvm(ClassLoader loader) {
+    public static boolean isOfJvm(ClassLoader loader) {
         return loader == null || loader instanceof BuiltinClassLoader;
     }
 
     /// Where the JVM asks a loader for a class, or a loader asks its parent.
     @Hidden
-    @InPlaceOf(value = ClassLoader.class, in = "java.lang.ClassLoader")
-    public static Class<?> loadClass(ClassLoader loader, String name, boolean resolve)
-            throws Throwable {
+    static Class<?> loadClass(ClassLoader loader, String name, boolean resolve) throws Throwable {
         var agents = loader == ClassLoaders.appClassLoader() ? null : here();
         if (agents == null || loader instanceof Agents.Bootstrap) {
             return loader.loadClass(name, resolve);

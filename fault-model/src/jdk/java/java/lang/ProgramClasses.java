@@ -1,22 +1,18 @@
 package java.lang;
 
-import io.faultline.jdk.ClassChanges;
 import io.faultline.jdk.InPlaceOf;
 
-import jdk.internal.loader.BuiltinClassLoader;
 import jdk.internal.loader.ClassLoaders;
 
-import java.security.ProtectionDomain;
-import java.util.Arrays;
+import java.lang.invoke.MemberResolution;
+import java.lang.ref.ProgramPhantomReference;
+import java.lang.ref.ProgramWeakReference;
 
 /// What is said of classes.
 public final class ProgramClasses {
 
     private static final int OWN = 1;
     private static final int INHERITED = 2;
-
-    /// Where the JDK says that it has a class from that it makes for `Proxy`.
-    private static final String PROXY = "__dynamic_proxy__";
 
     private ProgramClasses() {}
 
@@ -44,46 +40,8 @@ public final class ProgramClasses {
     }
 
     private static boolean hasHashCode(Class<?> type) {
-        for (var at = type; at != Object.class && !at.isArray(); at = at.getSuperclass()) {
-            for (var method : at.getDeclaredMethods0(false)) {
-                if (method.getName().equals("hashCode") && method.getParameterCount() == 0) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    /// Classes that a program loads by a loader of its own, as servers of applications do, or that
-    /// it makes.
-    @InPlaceOf(ClassLoader.class)
-    public static Class<?> defineClass1(
-            ClassLoader loader,
-            String name,
-            byte[] bytes,
-            int from,
-            int length,
-            ProtectionDomain domain,
-            String source) {
-        var jvm = ProgramThreads.jvm();
-        ProgramModules.prepare(loader);
-        var agents = ProgramAgents.isOfJvm(loader) ? null : ProgramAgents.here();
-        if (agents != null && !PROXY.equals(source)) {
-            var original = Arrays.copyOfRange(bytes, from, from + length);
-            var code = ProgramAgents.transformed(loader, name, domain, original);
-            var type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
-            agents.defined(type);
-            return type;
-        }
-        if (jvm == null
-                || loader == jvm.loader()
-                || loader instanceof BuiltinClassLoader
-                || PROXY.equals(source)
-                || !(jvm.loader() instanceof ClassChanges changes)) {
-            return GuardedDefinitions.define(loader, name, bytes, from, length, domain, source);
-        }
-        var changed = changes.apply(Arrays.copyOfRange(bytes, from, from + length));
-        return GuardedDefinitions.define(loader, name, changed, 0, changed.length, domain, source);
+        return !type.isArray()
+                && MemberResolution.declarerOfVirtual(type, "hashCode", "()I") != Object.class;
     }
 
     /// The JDK keeps handles of methods until the JVM ends if their class is of this loader, or of
@@ -93,11 +51,26 @@ public final class ProgramClasses {
         return ClassLoaders.appClassLoader();
     }
 
-    /// A thread is what it looks like.
     @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS)
     public static Class<?> getClass(Object object) {
-        var type = object.getClass();
-        return type == ProgramThread.class ? Thread.class : type;
+        return original(object.getClass());
+    }
+
+    /// Reflection also lists inherited members along this chain.
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Class.class, in = "java.lang.Class")
+    public static Class<?> getSuperclass(Class<?> type) {
+        return original(type.getSuperclass());
+    }
+
+    /// Returns the JDK's class for one that replaces it, and any other class unchanged.
+    private static Class<?> original(Class<?> type) {
+        if (type == ProgramThread.class) {
+            return Thread.class;
+        }
+        return type == ProgramWeakReference.class || type == ProgramPhantomReference.class
+                ? type.getSuperclass()
+                : type;
     }
 
     /// The JVM puts the address of such a class behind the name, which differs in every run.

@@ -44,6 +44,7 @@ public final class ProgramFailures {
                 || jvm.failures().reported.put(Thread.currentThread().tid, thrown) == thrown) {
             return;
         }
+        jvm.limitations().uncaught(thrown);
         var name = thread.getName().isEmpty() ? "#" + (int) thread.tid : thread.getName();
         var exception = describe(thrown);
         var stack = stack(thrown);

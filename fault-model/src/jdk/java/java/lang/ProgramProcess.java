@@ -10,6 +10,8 @@ import java.util.Map;
 /// What a program is told about itself as a process.
 public final class ProgramProcess {
 
+    private static final String POOL = "sun.management.MemoryPoolImpl";
+    private static final long NON_HEAP = 64L << 20;
     private static final long MILLISECOND = 1_000_000;
 
     private ProgramProcess() {}
@@ -84,30 +86,38 @@ public final class ProgramProcess {
         return launch == null ? new String[0] : launch.jvmArguments().toArray(new String[0]);
     }
 
-    @InPlaceOf(type = "sun.management.MemoryPoolImpl", forPrograms = true)
+    /// The old generation holds the whole heap, and the metaspace all other memory, so that the
+    /// pools add up to the totals.
+    @InPlaceOf(type = POOL, forPrograms = true)
+    @InPlaceOf(type = POOL, member = "getPeakUsage0", forPrograms = true)
     public static Object getUsage0(Object pool) {
-        return getMemoryUsage0(null, true);
+        var name = (String) Opened.callOn(pool, "getName");
+        if (name.endsWith("Old Gen") || "Tenured Gen".equals(name)) {
+            return getMemoryUsage0(null, true);
+        }
+        return "Metaspace".equals(name) ? getMemoryUsage0(null, false) : usage(0, 0, -1);
     }
 
-    @InPlaceOf(type = "sun.management.MemoryPoolImpl", forPrograms = true)
-    public static Object getPeakUsage0(Object pool) {
-        return getMemoryUsage0(null, true);
-    }
-
-    @InPlaceOf(type = "sun.management.MemoryPoolImpl", forPrograms = true)
+    @InPlaceOf(type = POOL, forPrograms = true)
     public static Object getCollectionUsage0(Object pool) {
-        return getMemoryUsage0(null, true);
+        boolean isCollected = (Boolean) Opened.callOn(pool, "isCollectionUsageThresholdSupported");
+        return isCollected ? getUsage0(pool) : null;
     }
 
-    /// As [ProgramRuntime] says it.
+    /// The heap is as [ProgramRuntime] reports it.
     @InPlaceOf(type = "sun.management.MemoryImpl", forPrograms = true)
     public static Object getMemoryUsage0(Object memory, boolean isHeap) {
-        long used = ProgramRuntime.totalMemory(null) - ProgramRuntime.freeMemory(null);
+        long total = ProgramRuntime.totalMemory(null);
+        return isHeap
+                ? usage(
+                        total - ProgramRuntime.freeMemory(null),
+                        total,
+                        ProgramRuntime.maxMemory(null))
+                : usage(NON_HEAP, NON_HEAP, -1);
+    }
+
+    private static Object usage(long used, long committed, long max) {
         return Opened.make(
-                Opened.type("java.lang.management.MemoryUsage"),
-                0L,
-                used,
-                ProgramRuntime.totalMemory(null),
-                ProgramRuntime.maxMemory(null));
+                Opened.type("java.lang.management.MemoryUsage"), 0L, used, committed, max);
     }
 }

@@ -3,6 +3,8 @@ package java.lang;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.natives.JniLibraries;
 
+import jdk.internal.loader.NativeLibraries;
+
 import java.io.FileNames;
 import java.util.concurrent.locks.LockSupport;
 
@@ -80,6 +82,21 @@ public final class ProgramRuntime {
         if (ProgramThreads.jvm() == ProgramThreads.anyJvm()) {
             runtime.addShutdownHook(hook);
         }
+    }
+
+    /// Where the JVM looks for the function of a native method: by its short name, and last by the
+    /// name that continues with two underscores and the parameters (JNI specification, chapter 2).
+    @InPlaceOf(value = NativeLibraries.class, in = "java.lang.ClassLoader")
+    public static long find(NativeLibraries libraries, String function) {
+        long address = libraries.find(function);
+        var jvm = ProgramThreads.jvm();
+        if (address == 0
+                && jvm != null
+                && function.startsWith("Java_")
+                && function.contains("__")) {
+            jvm.limitations().calledUnlinkedMethod();
+        }
+        return address;
     }
 
     @InPlaceOf(Runtime.class)

@@ -2,6 +2,7 @@ package java.lang;
 
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Launch.CommandResult;
+import io.faultline.jdk.Limitations;
 
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -70,7 +71,13 @@ public final class ProgramSubprocess extends Process {
             }
             var result = launch.run(command, working.getPath());
             if (result.isEmpty()) {
-                throw new IOException(ENOENT);
+                throw Limitations.refuse(
+                        Limitations.Kind.CALL,
+                        "starts '"
+                                + program
+                                + "', which its simulated host does not have; give its result in"
+                                + " the program's setting 'commands'",
+                        new IOException(ENOENT));
             }
             return new ProgramSubprocess(result.get(), redirects, builder.redirectErrorStream());
         } catch (IOException e) {

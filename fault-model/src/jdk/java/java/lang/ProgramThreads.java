@@ -102,10 +102,45 @@ public final class ProgramThreads {
         carrier.setCurrentThread(carrier);
         try {
             return task.get();
+        } catch (LinkageError e) {
+            // An UnsatisfiedLinkError is how a program learns that a library was refused.
+            if (jvm(thread) != null && !(e instanceof UnsatisfiedLinkError)) {
+                jvm(thread).platform().breakDown(e);
+            }
+            throw e;
         } finally {
             carrier.tid = number;
             carrier.setCurrentThread(thread);
         }
+    }
+
+    /// Ends the run of the calling thread, if it belongs to a program, with an internal error.
+    public static void breakDown(LinkageError error) {
+        if (anyJvm() instanceof SimulatedJvm jvm) {
+            outside(new Breakdown(jvm, error));
+        }
+    }
+
+    /// Not a lambda, because linking one may be what has failed.
+    private record Breakdown(SimulatedJvm jvm, LinkageError error) implements Supplier<Void> {
+        @Override
+        public Void get() {
+            jvm.platform().breakDown(error);
+            return null;
+        }
+    }
+
+    /// The id by which the JVM knows the calling thread as the owner of a monitor.
+    public static long monitorId() {
+        return Thread.currentThread().tid;
+    }
+
+    /// Changes that id. The JVM reads it when a thread becomes the current one.
+    @ChangesCurrentThread
+    static void changeId(long id) {
+        var thread = (VirtualThread) Thread.currentThread();
+        thread.tid = id;
+        thread.carrierThread.setCurrentThread(thread);
     }
 
     /// Below all virtual threads that belong to no program.
@@ -152,26 +187,33 @@ public final class ProgramThreads {
     /// @return null if that is not sure yet
     public static String obstacle(int looks) {
         var thread = running;
+        var state = thread.threadState();
+        boolean isBlocked = state != Thread.State.RUNNABLE;
         var initialiser =
                 SimulatedJvm.staying()
                         .flatMap(it -> Stream.of(it.getStackTrace()))
                         .filter(frame -> frame.getMethodName().equals("<clinit>"))
                         .findFirst();
-        return looks < (initialiser.isEmpty() ? 5 : 2)
-                ? null
-                : "thread '"
-                        + thread.getName()
-                        + "' "
-                        + (initialiser.isEmpty()
-                                ? StuckThreads.BUSY
-                                : "needs a class whose static initialiser is blocked on another"
-                                        + " thread, in "
-                                        + initialiser.get())
-                        + ", at "
-                        + StuckThreads.line(thread)
-                        + (initialiser.isEmpty()
-                                ? "; give that call less work"
-                                : "; use that class once before starting other threads");
+        if (looks < (isBlocked || initialiser.isPresent() ? 2 : 5)) {
+            return null;
+        }
+        var what = "thread '" + thread.getName() + "' ";
+        var where = ", at " + StuckThreads.line(thread);
+        if (isBlocked) {
+            return what
+                    + "waits for a monitor inside the JVM, where the simulation cannot run its"
+                    + " owner"
+                    + where
+                    + "; move that call out of the static initialiser, class loader or native"
+                    + " callback that makes it";
+        }
+        return initialiser.isEmpty()
+                ? what + StuckThreads.BUSY + where + "; give that call less work"
+                : what
+                        + "needs a class whose static initialiser is blocked on another thread, in "
+                        + initialiser.get()
+                        + where
+                        + "; use that class once before starting other threads";
     }
 
     /// A virtual thread waits that cannot leave the thread that carries it.

@@ -170,6 +170,7 @@ public final class ReusedLoader {
         for (var guarded : classes) {
             isClean &= guarded.reset();
         }
+        loader.parallelLockMap.clear();
         loader.classLoaderValueMap = null;
         loader.classAssertionStatus = null;
         loader.packageAssertionStatus = null;

@@ -51,10 +51,15 @@ public final class StuckThreads {
         };
     }
 
+    /// JMX calls its beans through a class of the JDK that it defines in an unnamed module.
+    public static boolean isOfProgram(StackTraceElement frame) {
+        return frame.getModuleName() == null && !frame.getClassName().startsWith("sun.reflect.");
+    }
+
     /// Where the code of the program stands.
     public static String line(Thread thread) {
         return Stream.of(thread.getStackTrace())
-                .filter(frame -> frame.getModuleName() == null)
+                .filter(StuckThreads::isOfProgram)
                 .findFirst()
                 .map(StackTraceElement::toString)
                 .orElse("no line of its own");

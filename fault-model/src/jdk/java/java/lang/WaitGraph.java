@@ -67,7 +67,7 @@ public final class WaitGraph {
     private static boolean needsAnotherThread(VirtualThread thread) {
         return switch (thread.state) {
             case VirtualThread.BLOCKED, VirtualThread.WAIT -> true;
-            case VirtualThread.PARKED -> !waitsForIo(thread);
+            case VirtualThread.PARKED, VirtualThread.PINNED -> !waitsForIo(thread);
             default -> false;
         };
     }
@@ -127,8 +127,9 @@ public final class WaitGraph {
     }
 
     private static boolean waitsForLock(VirtualThread thread) {
-        return isBlocked(thread)
-                || thread.state == VirtualThread.PARKED && LockOwners.of(thread) != null;
+        boolean isParked =
+                thread.state == VirtualThread.PARKED || thread.state == VirtualThread.PINNED;
+        return isBlocked(thread) || isParked && LockOwners.of(thread) != null;
     }
 
     private static boolean isBlocked(VirtualThread thread) {

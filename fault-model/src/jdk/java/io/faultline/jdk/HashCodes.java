@@ -3,6 +3,7 @@ package io.faultline.jdk;
 import jdk.internal.loader.ClassLoaders;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
+import jdk.internal.vm.annotation.Hidden;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -91,6 +92,7 @@ public final class HashCodes {
     }
 
     /// Calls a method of its class, or answers in the place of that of `Object`.
+    @Hidden
     @InPlaceOf(value = Object.class, except = "java.lang.System")
     public static int hashCode(Object object) {
         return Initialising.hasPrograms() && ProgramClasses.inheritsHashCode(object.getClass())

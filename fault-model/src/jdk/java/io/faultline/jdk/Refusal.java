@@ -31,7 +31,7 @@ public final class Refusal {
         var place =
                 FRAMES.walk(frames ->
                         frames.map(StackWalker.StackFrame::toStackTraceElement)
-                                .filter(frame -> frame.getModuleName() == null)
+                                .filter(StuckThreads::isOfProgram)
                                 .findFirst());
         jvm.refuse(place.map(StackTraceElement::toString).orElse("the JDK") + " " + what);
     }

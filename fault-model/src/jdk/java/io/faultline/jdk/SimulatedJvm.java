@@ -87,6 +87,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final StuckThreads stuck = new StuckThreads();
     private final WaitGraph waitGraph = new WaitGraph();
     private final ProgramFailures failures = new ProgramFailures();
+    private final Limitations limitations = new Limitations(this);
     private final OwnDisk disk;
     private final Folder folder;
     private final Output out = new Output(this, false);
@@ -104,6 +105,8 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private int threads;
     private int names;
     private int working;
+    private int startedThreads;
+    private int peakThreads;
     private int status;
     private boolean isEnding;
     private boolean isOver;
@@ -115,7 +118,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private boolean isForced;
 
     static {
-        if (!HashCodes.areKnown()) {
+        if (!HashCodes.areKnown() || !MonitorOwners.areKnown()) {
             throw new IllegalStateException(
                     "programs cannot run in virtual time on this JVM, because its object headers"
                             + " differ from those of JDK 25.0.3");
@@ -170,6 +173,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         ALL.forEach(jvm -> LeftThreads.empty(jvm.threads()));
         ALL.clear();
         STAYING.clear();
+        ClassInitialisers.reset();
         ProgramThreads.forget();
         PreemptionPoints.reset();
         ProgramManagement.forget();
@@ -259,7 +263,13 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         ofJvm.stringPropertyNames().stream()
                 .filter(name -> COMMON.matcher(name).matches())
                 .forEach(name -> all.setProperty(name, ofJvm.getProperty(name)));
-        all.setProperty("java.home", "/usr/lib/jvm/java-25");
+        var home = folder == null ? ofJvm.getProperty("java.home") : Folder.JAVA_HOME;
+        all.setProperty("java.home", home);
+        all.setProperty("sun.boot.library.path", home + "/lib");
+        all.setProperty("sun.java.launcher", "SUN_STANDARD");
+        all.setProperty("sun.management.compiler", "HotSpot 64-Bit Tiered Compilers");
+        all.setProperty("java.vm.info", "mixed mode");
+        all.setProperty("jdk.debug", "release");
         all.setProperty("java.io.tmpdir", "/tmp");
         all.setProperty("java.library.path", "/usr/lib");
         all.setProperty("os.version", "6.12");
@@ -511,7 +521,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
                 schedule(() -> leave(carrier, staying), nanos, TimeUnit.NANOSECONDS);
             }
             waiting.handOver(); // For its step goes on only when it has waited.
+            ClassInitialisers.countSuspended(1);
             staying.stay.await();
+            ClassInitialisers.countSuspended(-1);
             if (isOver) {
                 platform.stay().await(); // The process has ended meanwhile; nothing ends this wait.
             }
@@ -565,6 +577,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return failures;
     }
 
+    /// The requests that were refused with an exception.
+    public Limitations limitations() {
+        return limitations;
+    }
+
     /// Its threads that wait for a monitor.
     public ProgramThreads.Waiting waiting() {
         return waiting;
@@ -579,6 +596,20 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     public void began(Thread thread) {
         living.put(thread.threadId(), thread);
         working += thread.isDaemon() ? 0 : 1;
+        startedThreads++;
+        peakThreads = Math.max(peakThreads, living.size());
+    }
+
+    public int startedThreads() {
+        return startedThreads;
+    }
+
+    public int peakThreads() {
+        return peakThreads;
+    }
+
+    public void resetPeakThreads() {
+        peakThreads = living.size();
     }
 
     /// A thread is over.
@@ -606,6 +637,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Ends the program at once.
     public void end(int status) {
         if (!isOver) {
+            if (status != 0 && status != TERMINATED) {
+                limitations.exitsWithError();
+            }
             isOver = true;
             descriptors.closeAll();
             ProgramThreads.outside(() -> {

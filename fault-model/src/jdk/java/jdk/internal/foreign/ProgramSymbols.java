@@ -2,6 +2,7 @@ package jdk.internal.foreign;
 
 import io.faultline.jdk.AddedTo;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Limitations;
 import io.faultline.jdk.natives.Downcall;
 import io.faultline.jdk.natives.Libc;
 
@@ -29,7 +30,10 @@ public final class ProgramSymbols {
         var address = find(lookup, name);
         if (address.isEmpty()) {
             var why = ProgramThreads.isHere() ? ": " + Libc.missing(name) : "";
-            throw new NoSuchElementException("Symbol not found: " + name + why);
+            throw Limitations.refuse(
+                    Limitations.Kind.CALL,
+                    "calls native code, but " + Libc.missing(name),
+                    new NoSuchElementException("Symbol not found: " + name + why));
         }
         return address.get();
     }
@@ -39,7 +43,9 @@ public final class ProgramSymbols {
     public static SymbolLookup libraryLookup(
             Object library, BiFunction<?, ?, ?> loading, Arena arena) {
         if (!Libc.isNamedBy(library.toString())) {
-            throw new IllegalArgumentException(Libc.unopened(library.toString()));
+            var reason = Libc.unopened(library.toString());
+            throw Limitations.refuse(
+                    Limitations.Kind.CALL, reason, new IllegalArgumentException(reason));
         }
         return SystemLookup.getInstance();
     }

@@ -1,10 +1,14 @@
 package jdk.internal.loader;
 
 import io.faultline.jdk.ClassChanges;
+import io.faultline.jdk.Folder;
+import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.ref.CleanerFactory;
 
+import java.io.File;
+import java.io.IOException;
 import java.util.function.ToLongFunction;
 
 /// One process's copy of a JNI library. The JVM unloads it when its class loader is collected.
@@ -49,6 +53,16 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
             NativeLibraries.loadedLibraryNames.add(copy);
             return CleanerFactory.cleaner().register(caller.getClassLoader(), library.unloader());
         });
+    }
+
+    /// The dynamic linker opens the JDK's own libraries, so it needs their real paths.
+    @InPlaceOf(value = File.class, in = "jdk.internal.loader.NativeLibraries")
+    public static String getCanonicalPath(File library) throws IOException {
+        var jvm = ProgramThreads.anyJvm();
+        var path = library.getCanonicalPath();
+        return jvm == null || jvm.folder() == null || !path.startsWith(Folder.JAVA_HOME + "/")
+                ? path
+                : jvm.folder().real(path);
     }
 
     @Override

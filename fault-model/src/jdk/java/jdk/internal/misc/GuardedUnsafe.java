@@ -18,6 +18,7 @@ public final class GuardedUnsafe {
     @Hidden
     @InPlaceOf(Unsafe.class)
     public static void ensureClassInitialized0(Unsafe unsafe, Class<?> type) {
+        ClassInitialisers.await(type);
         if (ClassGuards.isPending(type)) {
             ClassGuards.ensureInitialised(type);
         } else {

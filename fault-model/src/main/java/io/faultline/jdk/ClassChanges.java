@@ -8,6 +8,10 @@ public interface ClassChanges {
     /// @param type the class file
     byte[] apply(byte[] type);
 
+    /// Whether this very array is a class of the class path that has been rewritten already.
+    /// Libraries also define generated classes in the loader of the class path.
+    boolean isRewritten(byte[] type);
+
     /// How the process was launched; null for an adapter, which has no command line.
     Launch launch();
 

@@ -4,6 +4,9 @@ package io.faultline.jdk;
 /// links are resolved inside that root, as after `chroot`.
 public interface Folder {
 
+    /// Where every host has the JDK, wherever it is really installed.
+    String JAVA_HOME = "/usr/lib/jvm/java-25";
+
     /// Outside the root, a program may write only to this real device and the next.
     String NULL_DEVICE = "/dev/null";
 

@@ -110,6 +110,15 @@ public interface Platform {
     /// @param why for people
     void refuse(String why);
 
+    /// The program has shown that it needs a feature that was refused with an exception.
+    ///
+    /// @param reason what was refused and the remedy, as a predicate of the host's name
+    /// @param isFatal whether a thread or the process ends because of it
+    void needed(String reason, boolean isFatal);
+
+    /// Code of the JDK or of Faultline has failed to link: ends the run with an internal error.
+    void breakDown(LinkageError error);
+
     /// The last thread is over that is no daemon, or the program has said that it ends.
     void ended(int status);
 }

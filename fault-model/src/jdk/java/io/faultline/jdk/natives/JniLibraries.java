@@ -1,5 +1,6 @@
 package io.faultline.jdk.natives;
 
+import io.faultline.jdk.Limitations;
 import io.faultline.jdk.SimulatedJvm;
 
 import jdk.internal.loader.PrivateLibrary;
@@ -39,7 +40,13 @@ public final class JniLibraries {
                 return;
             }
         }
-        throw new UnsatisfiedLinkError("no " + name + " in java.library.path: " + directories);
+        throw Limitations.refuse(
+                Limitations.Kind.OPTIONAL_LIBRARY,
+                ("needs the JNI library %s, which is not in java.library.path (%s) on its simulated"
+                     + " host; put it there with 'files' and set nativeLibraries: [%1$s], or use a"
+                     + " Java implementation")
+                        .formatted(name, directories),
+                new UnsatisfiedLinkError("no " + name + " in java.library.path: " + directories));
     }
 
     /// Below `System.load`.
@@ -49,7 +56,12 @@ public final class JniLibraries {
         if (PrivateLibrary.isLoaded(caller, file)) {
             return;
         }
-        var copy = jvm.outside(() -> copy(jvm, file));
+        Copy copy;
+        try {
+            copy = jvm.outside(() -> copy(jvm, file));
+        } catch (UnlistedLibrary unlisted) {
+            throw unlisted.refusal(file);
+        }
         var process = NativeProcess.here();
         boolean wasLoading = process.isLoading;
         process.isLoading = true;
@@ -84,7 +96,7 @@ public final class JniLibraries {
             var library =
                     builtIn(object.jniFunctions())
                             .or(() -> listed(jvm, file))
-                            .orElseThrow(() -> unlisted(file));
+                            .orElseThrow(() -> new UnlistedLibrary(object.imports()));
             if (!Imports.canBeBound()) {
                 throw failure(file, "JNI in virtual time needs glibc 2.28 or later", null);
             }
@@ -109,16 +121,7 @@ public final class JniLibraries {
                 .findFirst();
     }
 
-    private static UnsatisfiedLinkError unlisted(String file) {
-        return failure(
-                file,
-                "it is not allowed in virtual time; if it starts no threads and opens no sockets,"
-                        + " add a part of its file name to the program's nativeLibraries; otherwise"
-                        + " configure the program to do without it",
-                null);
-    }
-
-    private static UnsatisfiedLinkError failure(String file, String why, Throwable cause) {
+    static UnsatisfiedLinkError failure(String file, String why, Throwable cause) {
         var error = new UnsatisfiedLinkError("cannot load the native library " + file + ": " + why);
         error.initCause(cause);
         return error;

@@ -85,6 +85,10 @@ final class SharedObject {
                 .toList();
     }
 
+    List<Import> imports() {
+        return symbols.stream().filter(Symbol::isImported).map(this::importOf).toList();
+    }
+
     private Import importOf(Symbol symbol) {
         int info = Byte.toUnsignedInt(file.get(symbol.offset + 4));
         int type = info & 0xF;

@@ -107,6 +107,12 @@ public sealed interface ProgramObserved extends OfPart {
     @Sentence(about = TRUTH, value = "uses the native code {name}")
     record NativeCodeUsed(String name, boolean simulated) implements ProgramObserved {}
 
+    @Definition(
+            "a program needs a library or a call that Faultline has refused for the `reason`; it is"
+                    + " `fatal` if a thread or the process ends because of it")
+    @Sentence(about = TRUTH, value = "{reason}")
+    record UnsupportedFeature(String reason, boolean fatal) implements ProgramObserved {}
+
     @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")
     record PortOpened(int port) implements ProgramObserved {}

@@ -12,6 +12,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
@@ -239,7 +240,30 @@ final class ClassCache {
     }
 
     private byte[] change(byte[] original) {
-        return stored.get(original, this::transform);
+        try {
+            return stored.get(original, this::transform);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            if (isWellFormed(original)) {
+                throw e;
+            }
+            return original; // The JVM rejects it, with its own error.
+        }
+    }
+
+    private static boolean isWellFormed(byte[] type) {
+        var files =
+                ClassFile.of(
+                        ClassFile.ConstantPoolSharingOption.NEW_POOL,
+                        ClassFile.StackMapsOption.DROP_STACK_MAPS,
+                        ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
+        try {
+            var copy =
+                    files.transformClass(
+                            JumpTargets.foundIn(files.parse(type)), ClassTransform.ACCEPT_ALL);
+            return copy.length > 0;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+            return false;
+        }
     }
 
     /// The result is stored on disk, so it may depend only on the class and the arguments of [#of].

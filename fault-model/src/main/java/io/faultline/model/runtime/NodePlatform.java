@@ -15,6 +15,7 @@ import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.disk.RootDirectory;
@@ -223,6 +224,9 @@ public final class NodePlatform implements Platform {
         var properties = new HashMap<>(command.properties());
         if (disk != null) {
             properties.putIfAbsent(
+                    "sun.java.command",
+                    (command.main() + " " + String.join(" ", command.arguments())).strip());
+            properties.putIfAbsent(
                     "java.class.path", new LibraryDirectory(command.classPath()).classPath());
         }
         return properties;
@@ -295,6 +299,20 @@ public final class NodePlatform implements Platform {
     @Override
     public void refuse(String why) {
         Simulation.current("a program").post(new Refused(guest, new UnsupportedInSimulation(why)));
+    }
+
+    @Override
+    public void needed(String reason, boolean isFatal) {
+        observing(() -> Kronos.observe(new UnsupportedFeature(reason, isFatal)));
+    }
+
+    /// Links no call site, because that may be what is broken.
+    @Override
+    public void breakDown(LinkageError error) {
+        var failure =
+                new IllegalStateException(
+                        "code of the simulator failed to link: ".concat(error.toString()), error);
+        Simulation.current("a program").post(new Refused(guest, failure));
     }
 
     /// The event that ends the run.

@@ -39,6 +39,13 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
     /// Whether an agent has added a jar, which only the process itself can read.
     private boolean isExtended;
 
+    /// The class of the class path that was last passed to `defineClass`.
+    private byte[] defining;
+
+    static {
+        registerAsParallelCapable(); // like the JDK's application class loader
+    }
+
     /// Classes of a program, which finds them where its machine has its libraries.
     ProgramLoader(ProcessSpec command, Launch launch) {
         var libraries = new LibraryDirectory(command.classPath());
@@ -165,7 +172,8 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
         if (end > 0 && getDefinedPackage(name.substring(0, end)) == null) {
             define(name.substring(0, end), type);
         }
-        return defineClass(name, type.bytes(), 0, type.bytes().length, type.source());
+        defining = type.bytes();
+        return defineClass(name, defining, 0, defining.length, type.source());
     }
 
     private ClassCache.Changed find(String name) {
@@ -204,6 +212,12 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
             use.loadsElsewhere();
         }
         return known.changed(type);
+    }
+
+    @Override
+    @SuppressWarnings("PMD.CompareObjectsWithEquals") // An equal class may be a program's copy.
+    public boolean isRewritten(byte[] type) {
+        return type == defining;
     }
 
     @Override

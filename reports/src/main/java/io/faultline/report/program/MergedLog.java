@@ -27,6 +27,7 @@ import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
@@ -182,6 +183,7 @@ final class MergedLog {
                             "subprocess '" + command + "' exited with code " + code);
             case SubprocessNotFound(var command) ->
                     event(entry, LogLevel.WARN, "subprocess '" + command + "': command not found");
+            case UnsupportedFeature(var reason, _) -> event(entry, LogLevel.ERROR, reason);
             case NativeCodeUsed(var name, boolean simulated) ->
                     event(
                             entry,

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class RootDirectory implements Folder {
 
     private static final String ROOT = "/";
+    private static final String JDK = System.getProperty("java.home");
     private static final String ITSELF = "/.";
 
     /// `MAXSYMLINKS` of Linux.
@@ -55,7 +56,7 @@ public final class RootDirectory implements Folder {
         this.root = FileTree.canonical(root);
         this.libraries = new LibraryDirectory(classPath);
         this.mayHaveLinks = mayHaveLinks(Path.of(this.root));
-        shared.add(System.getProperty("java.home"));
+        shared.add(JDK);
         Stream.concat(classPath.stream().map(LibraryDirectory::real), JVM_CLASS_PATH.stream())
                 .filter(place -> !ClassPathJars.isJar(place))
                 .flatMap(place -> Stream.of(place, FileTree.canonical(place)))
@@ -165,6 +166,9 @@ public final class RootDirectory implements Folder {
         if (devices.containsKey(whole)) {
             return devices.get(whole);
         }
+        if (isBelow(List.of(JAVA_HOME), whole)) {
+            return JDK + whole.substring(JAVA_HOME.length());
+        }
         var other = defaults.containsKey(whole) ? defaults.get(whole) : libraries.real(whole);
         other = other == null ? application.real(whole) : other;
         if (other != null) {
@@ -181,6 +185,9 @@ public final class RootDirectory implements Folder {
             if (file.getValue().equals(real)) {
                 return file.getKey();
             }
+        }
+        if (isBelow(List.of(JDK), real) && !isOwn(real)) {
+            return JAVA_HOME + real.substring(JDK.length());
         }
         return real.equals(root)
                 ? ROOT

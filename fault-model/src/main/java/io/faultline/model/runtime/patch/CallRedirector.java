@@ -59,6 +59,17 @@ public final class CallRedirector {
     private static final ClassDesc TIME_SLICE = ClassDesc.of("io.faultline.jdk.TimeSlice");
     private static final ClassDesc REFUSAL = ClassDesc.of("io.faultline.jdk.Refusal");
     private static final ClassDesc PROGRAMS = ClassDesc.of("java.lang.ProgramThreads");
+    private static final ClassDesc PROGRAM_CLASSES = ClassDesc.of("java.lang.ProgramClasses");
+    private static final ClassDesc MEMBERS = ClassDesc.of("java.lang.invoke.MemberResolution");
+    private static final ClassDesc SYSTEM = ClassDesc.of("java.lang.System");
+    private static final MethodTypeDesc OF_CLASS =
+            MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Class);
+    private static final MethodTypeDesc DECLARER =
+            MethodTypeDesc.of(
+                    ConstantDescs.CD_Class,
+                    ConstantDescs.CD_Class,
+                    ConstantDescs.CD_String,
+                    ConstantDescs.CD_String);
     private static final MethodTypeDesc IS_HERE = MethodTypeDesc.of(ConstantDescs.CD_boolean);
     private static final MethodTypeDesc CHECK =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
@@ -104,16 +115,17 @@ public final class CallRedirector {
                 CLASSES.transformClass(
                         type,
                         (to, element) -> {
-                            if (element instanceof MethodModel method) {
+                            if (element instanceof MethodModel method && isProgram) {
+                                ProgramMethods.transform(to, method, change.ofProgram(method));
+                            } else if (element instanceof MethodModel method) {
                                 to.transformMethod(
                                         method,
-                                        MethodTransform.transformingCode(
-                                                change.of(method, isProgram)));
+                                        MethodTransform.transformingCode(change.ofJdk(method)));
                             } else {
                                 change.replaceSuperclass(to, element);
                             }
                         });
-        return change.isAny ? Optional.of(changed) : Optional.empty();
+        return isProgram || change.isAny ? Optional.of(changed) : Optional.empty();
     }
 
     /// Whether it names anything that is replaced somewhere.
@@ -147,25 +159,19 @@ public final class CallRedirector {
             this.caller = caller;
         }
 
-        /// What is done with the code of a method.
-        private CodeTransform of(MethodModel method, boolean isProgram) {
+        /// Returns the redirections and scheduling points for a method of a program.
+        private CodeTransform ofProgram(MethodModel method) {
             CodeTransform calls = this::replace;
-            if (isProgram) {
-                if (isInterruptible && PreemptionHooks.appliesTo(method)) {
-                    isAny = true;
-                    calls =
-                            CodeTransform.ofStateful(() -> new PreemptionHooks(method))
-                                    .andThen(calls);
-                }
-                var all =
-                        calls.andThen(CodeTransform.ofStateful(this::loops))
-                                .andThen(this::replaceOwnField);
-                if (!ClassLoadingHooks.appliesTo(method)) {
-                    return all;
-                }
-                isAny = true;
-                return all.andThen(CodeTransform.ofStateful(ClassLoadingHooks::new));
+            if (isInterruptible && PreemptionHooks.appliesTo(method)) {
+                calls = CodeTransform.ofStateful(() -> new PreemptionHooks(method)).andThen(calls);
             }
+            return calls.andThen(CodeTransform.ofStateful(this::loops))
+                    .andThen(this::replaceOwnField);
+        }
+
+        /// Returns the redirections for a method of the JDK.
+        private CodeTransform ofJdk(MethodModel method) {
+            CodeTransform calls = this::replace;
             if (CollectionHooks.appliesTo(method)) {
                 isAny = true;
                 calls = calls.andThen(new CollectionHooks(method));
@@ -178,6 +184,10 @@ public final class CallRedirector {
             return InitialiserHooks.isBusy(method)
                     ? calls.andThen(InitialiserHooks.bracket(method))
                     : calls;
+        }
+
+        private boolean isProgram() {
+            return caller.equals(Replacements.PROGRAMS);
         }
 
         private Replacement use(Replacement replacement) {
@@ -250,7 +260,9 @@ public final class CallRedirector {
                             other.ifPresent(to::new_);
                             yield other.isPresent();
                         }
-                        case InvokeDynamicInstruction made -> replaceHandles(to, made);
+                        // The handles of a program are redirected when the JVM resolves them.
+                        case InvokeDynamicInstruction made when !isProgram() ->
+                                replaceHandles(to, made);
                         default -> false;
                     };
             if (!isDone) {
@@ -266,32 +278,11 @@ public final class CallRedirector {
                 other.ifPresent(it -> to.invokespecial(it, CONSTRUCTOR, type));
                 return other.isPresent();
             }
-            if (call.opcode() == Opcode.INVOKESPECIAL && call.name().equalsString(HASH_CODE)) {
-                // A class that has one asks for that of Object.
-                isAny |= owner.equals(ConstantDescs.CD_Object);
-                return owner.equals(ConstantDescs.CD_Object)
-                        && call(
-                                to,
-                                call,
-                                ClassDesc.of("java.lang.System"),
-                                "identityHashCode",
-                                HASH_OF_OBJECT);
-            }
-            if (call.opcode() != Opcode.INVOKESPECIAL
-                    && call.opcode() != Opcode.INVOKESTATIC
-                    && mayInheritHashCode(
-                            owner, call.name().stringValue(), type, call.isInterface())) {
-                return call(to, call, ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT);
+            if (call.opcode() != Opcode.INVOKESTATIC && isHashCode(call)) {
+                return replaceHashCode(to, call);
             }
             boolean isReplaced =
-                    call(
-                            to,
-                            call,
-                            owner,
-                            call.name().stringValue(),
-                            call.opcode() == Opcode.INVOKESTATIC
-                                    ? type
-                                    : type.insertParameterTypes(0, owner));
+                    callAs(to, call, owner) || isProgram() && replaceInherited(to, call);
             var name = call.owner().asInternalName();
             if (isReplaced || !natives.isUnknown(name, call.name().stringValue())) {
                 return isReplaced;
@@ -308,16 +299,76 @@ public final class CallRedirector {
             return false;
         }
 
+        private static boolean isHashCode(InvokeInstruction call) {
+            return call.name().equalsString(HASH_CODE) && call.type().equalsString("()I");
+        }
+
+        private boolean replaceHashCode(CodeBuilder to, InvokeInstruction call) {
+            var owner = call.owner().asSymbol();
+            if (call.opcode() != Opcode.INVOKESPECIAL) {
+                return callAs(
+                        to,
+                        call,
+                        mayInheritHashCode(owner, call.isInterface())
+                                ? ConstantDescs.CD_Object
+                                : owner);
+            }
+            // For `super.hashCode()`, javac names Object; other compilers name the superclass.
+            var identity = ofMember(SYSTEM, "identityHashCode", HASH_OF_OBJECT).orElseThrow();
+            if (owner.equals(ConstantDescs.CD_Object)) {
+                call(to, identity, HASH_OF_OBJECT);
+                return true;
+            }
+            if (!isProgram() || call.isInterface()) {
+                return false;
+            }
+            to.ldc(call.owner()).invokestatic(PROGRAM_CLASSES, "inheritsHashCode", OF_CLASS);
+            to.ifThenElse(it -> call(it, identity, HASH_OF_OBJECT), it -> it.with(call));
+            return true;
+        }
+
         /// Whether a call that names another type than `Object` can reach `Object.hashCode`. javac
         /// names an interface since JDK 18; other compilers also name classes.
-        private boolean mayInheritHashCode(
-                ClassDesc owner, String method, MethodTypeDesc type, boolean isInterface) {
-            return method.equals(HASH_CODE)
-                    && type.equals(HASH_OF_OBJECT.dropParameterTypes(0, 1))
-                    && !HASHED_BY_VALUE.matcher(owner.descriptorString()).matches()
-                    && (isInterface
-                            || caller.equals(Replacements.PROGRAMS)
-                                    && !owner.descriptorString().startsWith("Ljava/util/"));
+        private boolean mayInheritHashCode(ClassDesc owner, boolean isInterface) {
+            return !HASHED_BY_VALUE.matcher(owner.descriptorString()).matches()
+                    && (isInterface || isProgram());
+        }
+
+        /// Redirects a call that names a subclass of the class that declares the method. The
+        /// hierarchy is unknown here, so the emitted code tests it.
+        private boolean replaceInherited(CodeBuilder to, InvokeInstruction call) {
+            boolean isStatic = call.opcode() == Opcode.INVOKESTATIC;
+            var name = call.name().stringValue();
+            var type = call.typeSymbol();
+            var declarer = replacements.inheritedFrom(name, type, isStatic).orElse(null);
+            if (declarer == null || !isStatic) {
+                return declarer != null && callAs(to, call, declarer);
+            }
+            to.ldc(call.owner()).ldc(call.name().stringValue()).ldc(call.type().stringValue());
+            to.invokestatic(MEMBERS, "declarerOfStatic", DECLARER).ldc(declarer);
+            to.ifThenElse(
+                    Opcode.IF_ACMPEQ,
+                    it -> call(it, call, declarer, name, type),
+                    it -> it.with(call));
+            return true;
+        }
+
+        /// Redirects a call as if it named another class. In a program, a receiver that is null or
+        /// of an unrelated class gets the original call, and so the JVM's own exception.
+        private boolean callAs(CodeBuilder to, InvokeInstruction call, ClassDesc owner) {
+            var name = call.name().stringValue();
+            if (call.opcode() == Opcode.INVOKESTATIC) {
+                return call(to, call, owner, name, call.typeSymbol());
+            }
+            var type = call.typeSymbol().insertParameterTypes(0, owner);
+            if (isProgram()
+                    && ofMember(owner, name, type).isPresent()
+                    && PreemptionHooks.copyReceiver(to, call.typeSymbol())) {
+                to.instanceOf(owner)
+                        .ifThenElse(it -> call(it, call, owner, name, type), it -> it.with(call));
+                return true;
+            }
+            return call(to, call, owner, name, type);
         }
 
         /// Does without a call for which all is on the stack.
@@ -383,12 +434,16 @@ public final class CallRedirector {
             if (given.equals(List.of(replaced))) {
                 return false;
             }
+            // A captured receiver must have exactly the type of the replacement's parameter.
+            var type = made.typeSymbol();
+            if (type.parameterCount() > 0
+                    && replaced.length > 1
+                    && replaced[1] instanceof DirectMethodHandleDesc target) {
+                type = type.changeParameterType(0, target.invocationType().parameterType(0));
+            }
             to.invokedynamic(
                     DynamicCallSiteDesc.of(
-                            made.bootstrapMethod(),
-                            made.name().stringValue(),
-                            made.typeSymbol(),
-                            replaced));
+                            made.bootstrapMethod(), made.name().stringValue(), type, replaced));
             return true;
         }
 
@@ -396,11 +451,9 @@ public final class CallRedirector {
             var type = MethodTypeDesc.ofDescriptor(handle.lookupDescriptor());
             boolean hasReceiver = !type.equals(handle.invocationType());
             return hasReceiver
-                            && mayInheritHashCode(
-                                    handle.owner(),
-                                    handle.methodName(),
-                                    type,
-                                    handle.isOwnerInterface())
+                            && handle.methodName().equals(HASH_CODE)
+                            && type.parameterCount() == 0
+                            && mayInheritHashCode(handle.owner(), handle.isOwnerInterface())
                     ? ofMember(ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT)
                     : ofMember(handle.owner(), handle.methodName(), handle.invocationType());
         }

@@ -134,7 +134,7 @@ public final class InitialisationGuards {
                 members);
     }
 
-    private static boolean isOfJdk(ClassEntry type) {
+    static boolean isOfJdk(ClassEntry type) {
         var name = type.asInternalName();
         return JDK_PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
     }

@@ -70,6 +70,7 @@ public final class PatchedJdk {
                         AccessWidener.class,
                         CallRedirector.class,
                         CollectionHooks.class,
+                        RedirectionTable.class,
                         Replacements.class)) {
             for (var member : type.getNestMembers()) {
                 var file = "/" + member.getName().replace('.', '/') + ".class";
@@ -111,6 +112,9 @@ public final class PatchedJdk {
             }
             if (module.equals(InstalledJdk.BASE)) {
                 changed.putAll(added);
+                changed.computeIfPresent(
+                        RedirectionTable.CLASS,
+                        (_, it) -> RedirectionTable.fill(it, jdk, replacements));
             }
             write(jar(folder, module), changed);
         }

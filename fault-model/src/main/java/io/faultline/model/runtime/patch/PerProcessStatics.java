@@ -14,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Redirects accesses to the JDK's static fields of which each process has a copy.
@@ -36,7 +38,7 @@ final class PerProcessStatics {
     /// Where a process keeps a field.
     ///
     /// @param owner the internal name of the declaring class
-    private record Slot(String owner, ClassDesc store, int index) {}
+    record Slot(String owner, ClassDesc store, int index) {}
 
     private final Map<String, Slot> slots = new HashMap<>();
     private final Set<String> simpleNames = new HashSet<>();
@@ -80,6 +82,11 @@ final class PerProcessStatics {
     /// Returns the slot in which a process records that it has initialised a listed class.
     int slotOf(String type) {
         return classSlots.get(type);
+    }
+
+    /// All slots, by the internal name of the declaring class, a dot, and the field's name.
+    SortedMap<String, Slot> slots() {
+        return new TreeMap<>(slots);
     }
 
     boolean contains(FieldRefEntry field) {

@@ -143,7 +143,7 @@ final class PreemptionHooks implements CodeTransform {
 
     /// Pushes a copy of the receiver, if the arguments above it take at most two slots. Saving them
     /// in local variables would keep objects reachable for longer than the program does.
-    private static boolean copyReceiver(CodeBuilder to, MethodTypeDesc type) {
+    static boolean copyReceiver(CodeBuilder to, MethodTypeDesc type) {
         int slots =
                 type.parameterList().stream().mapToInt(it -> TypeKind.from(it).slotSize()).sum();
         switch (slots) {

@@ -16,12 +16,17 @@ import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +38,7 @@ public final class Replacements {
     /// Where the caller is a class of a program.
     public static final String PROGRAMS = "programs";
 
+    private static final String MATH = "java/lang/Math";
     private static final String IN_PLACE_OF = "Lio/faultline/jdk/InPlaceOf;";
     private static final String ADDED_TO = "Lio/faultline/jdk/AddedTo;";
     private static final String OWN_FIELD = "Lio/faultline/jdk/OwnField;";
@@ -43,6 +49,7 @@ public final class Replacements {
             Pattern.compile("a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log10|log1p|pow");
 
     private final Map<String, List<Replacement>> members = new HashMap<>();
+    private final Map<String, Set<String>> ownersByMember = new HashMap<>();
     private final Map<String, List<Replacement>> classes = new HashMap<>();
 
     /// Methods that classes of the JDK get, by the name of the class.
@@ -147,6 +154,7 @@ public final class Replacements {
 
     private void add(ClassModel type, MethodModel method, Place place) {
         var name = place.member.isEmpty() ? method.methodName().stringValue() : place.member;
+        ownersByMember.computeIfAbsent(name, _ -> new TreeSet<>()).add(place.type);
         members.computeIfAbsent(place.type + "." + name, _ -> new ArrayList<>())
                 .add(
                         new Replacement(
@@ -238,7 +246,7 @@ public final class Replacements {
     /// @param type the type of a static method, of a method with its object as the first parameter,
     ///   or of one that returns what is in a field
     Optional<Replacement> of(String caller, String owner, String member, MethodTypeDesc type) {
-        if (owner.equals("java/lang/Math") && INEXACT.matcher(member).matches()) {
+        if (owner.equals(MATH) && INEXACT.matcher(member).matches()) {
             var strict = ClassDesc.of(StrictMath.class.getName());
             return caller.equals(PROGRAMS)
                     ? Optional.of(
@@ -267,6 +275,51 @@ public final class Replacements {
 
     private static boolean isFor(ClassDesc ours, ClassDesc theirs) {
         return ours.equals(theirs) || ours.equals(ConstantDescs.CD_Object) && !theirs.isPrimitive();
+    }
+
+    /// Returns the class from which a program's class may inherit a redirected method that it
+    /// cannot override.
+    Optional<ClassDesc> inheritedFrom(String member, MethodTypeDesc type, boolean isStatic) {
+        for (var owner : ownersByMember.getOrDefault(member, Set.of())) {
+            var declarer = ClassDesc.ofInternalName(owner);
+            var full = isStatic ? type : type.insertParameterTypes(0, declarer);
+            if (of(PROGRAMS, owner, member, full).isPresent()
+                    && isInherited(owner, member, type, isStatic)) {
+                return Optional.of(declarer);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isInherited(
+            String owner, String member, MethodTypeDesc type, boolean isStatic) {
+        try {
+            var loader = ClassLoader.getPlatformClassLoader();
+            var declarer = Class.forName(owner.replace('/', '.'), false, loader);
+            if (Stream.of(declarer.getDeclaredConstructors()).noneMatch(Replacements::isVisible)
+                    || !Modifier.isPublic(declarer.getModifiers())
+                    || Modifier.isFinal(declarer.getModifiers())) {
+                return false;
+            }
+            var signature = MethodType.fromMethodDescriptorString(type.descriptorString(), loader);
+            var method = declarer.getDeclaredMethod(member, signature.parameterArray());
+            int kind = method.getModifiers() & (Modifier.STATIC | Modifier.FINAL);
+            return isVisible(method) && kind != 0 && Modifier.isStatic(kind) == isStatic;
+        } catch (ReflectiveOperationException | TypeNotPresentException _) {
+            return false;
+        }
+    }
+
+    private static boolean isVisible(Executable member) {
+        return (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0;
+    }
+
+    /// The internal names of the classes that have a redirected member or constructor.
+    Set<String> owners() {
+        var owners = new TreeSet<>(classes.keySet());
+        ownersByMember.values().forEach(owners::addAll);
+        owners.add(MATH);
+        return owners;
     }
 
     /// The class of which an object is made instead of another.

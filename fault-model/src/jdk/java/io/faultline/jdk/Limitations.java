@@ -1,0 +1,156 @@
+package io.faultline.jdk;
+
+import jdk.internal.vm.annotation.Hidden;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// The requests of one process that Faultline refused with an ordinary exception, such as loading a
+/// JNI library.
+///
+/// Programs often probe for such a feature and do without it, so a refusal alone means nothing. It
+/// is reported when the process shows that it needed the feature.
+public final class Limitations {
+
+    /// How long after a refusal an exit with an error counts as its consequence, in nanoseconds.
+    private static final long EXIT_WINDOW = 5_000_000_000L;
+
+    /// Bounds the search through causes and suppressed exceptions, and the refusals that are kept.
+    private static final int MOST = 64;
+
+    /// What was refused, and so how a process fails without it.
+    public enum Kind {
+        /// A JNI library. Wrappers report their own `UnsatisfiedLinkError`.
+        LIBRARY,
+
+        /// A JNI library that programs commonly probe for, even in an initialiser that may fail.
+        /// Only an uncaught exception shows that it was needed.
+        OPTIONAL_LIBRARY,
+
+        /// A call that throws the refusal to its caller.
+        CALL
+    }
+
+    private static final class Refused {
+        private final Kind kind;
+        private final String reason;
+        private final Throwable thrown;
+        private final long time;
+        private boolean isNeeded;
+        private boolean isFatal;
+
+        Refused(Kind kind, String reason, Throwable thrown, long time) {
+            this.kind = kind;
+            this.reason = reason;
+            this.thrown = thrown;
+            this.time = time;
+        }
+    }
+
+    private final SimulatedJvm jvm;
+    private final List<Refused> refusals = new ArrayList<>();
+
+    Limitations(SimulatedJvm jvm) {
+        this.jvm = jvm;
+    }
+
+    /// Records a refusal in the calling process, and returns the exception for it.
+    ///
+    /// @param reason what was refused and the remedy, as a predicate of the host's name
+    public static <T extends Throwable> T refuse(Kind kind, String reason, T thrown) {
+        var jvm = ProgramThreads.jvm();
+        if (jvm != null) {
+            var refusals = jvm.limitations().refusals;
+            if (refusals.size() == MOST) {
+                refusals.remove(MOST / 2);
+            }
+            refusals.add(new Refused(kind, reason, thrown, jvm.nanoTime()));
+        }
+        return thrown;
+    }
+
+    /// A thread has not caught an exception.
+    public void uncaught(Throwable thrown) {
+        report(causeOf(thrown), true);
+    }
+
+    /// An exception has left a static initialiser, so the class is unusable.
+    @Hidden
+    public static void initialiserFailed(Throwable thrown) {
+        var jvm = ProgramThreads.jvm();
+        var cause = jvm == null ? null : jvm.limitations().causeOf(thrown);
+        if (cause != null && cause.kind == Kind.LIBRARY) {
+            jvm.limitations().report(cause, false);
+        }
+    }
+
+    /// The program has called a native method that no loaded library defines.
+    public void calledUnlinkedMethod() {
+        report(last(Kind.LIBRARY), false);
+    }
+
+    /// The program exits by itself, with an error.
+    void exitsWithError() {
+        var last = last(Kind.LIBRARY);
+        if (last != null && jvm.nanoTime() - last.time <= EXIT_WINDOW) {
+            report(last, true);
+        }
+    }
+
+    private Refused last(Kind kind) {
+        for (var refused : refusals.reversed()) {
+            if (refused.kind == kind) {
+                return refused;
+            }
+        }
+        return null;
+    }
+
+    /// Returns the refusal among an exception, its causes and what they suppress; null if none.
+    private Refused causeOf(Throwable thrown) {
+        if (refusals.isEmpty()) {
+            return null;
+        }
+        var chain = chain(thrown);
+        for (var refused : refusals.reversed()) {
+            for (var link : chain) {
+                if (link == refused.thrown) {
+                    return refused;
+                }
+            }
+        }
+        for (var link : chain) {
+            if (link instanceof UnsatisfiedLinkError) {
+                return last(Kind.LIBRARY) == null
+                        ? last(Kind.OPTIONAL_LIBRARY)
+                        : last(Kind.LIBRARY);
+            }
+        }
+        return null;
+    }
+
+    private static List<Throwable> chain(Throwable thrown) {
+        var chain = new ArrayList<>(List.of(thrown));
+        for (int i = 0; i < chain.size() && chain.size() < MOST; i++) {
+            var link = chain.get(i);
+            if (link.getCause() != null) {
+                chain.add(link.getCause());
+            }
+            Collections.addAll(chain, link.getSuppressed());
+        }
+        return chain;
+    }
+
+    private void report(Refused refused, boolean isFatal) {
+        if (refused == null || (isFatal ? refused.isFatal : refused.isNeeded)) {
+            return;
+        }
+        refused.isNeeded = true;
+        refused.isFatal = isFatal;
+        jvm.outside(() -> {
+            jvm.platform().needed(refused.reason, isFatal);
+            return null;
+        });
+    }
+}

@@ -1,0 +1,84 @@
+package io.faultline.jdk;
+
+import jdk.internal.misc.Unsafe;
+
+/// Reads from HotSpot's object header and `ObjectMonitor` whether a monitor has an owner. Java has
+/// no way to try a monitor without blocking.
+public final class MonitorOwners {
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+
+    private static final int TAG = 3;
+    private static final int UNLOCKED = 1;
+    private static final int INFLATED = 2;
+
+    /// `ObjectMonitor::NO_OWNER`, `ANONYMOUS_OWNER` and `DEFLATER_MARKER`. Other values are thread
+    /// ids.
+    private static final long NONE = 0;
+
+    private static final long ANONYMOUS = 1;
+    private static final long DEFLATING = 2;
+
+    /// `ObjectMonitor::_owner` follows a padding whose size depends on the processor.
+    private static final int LAST_OFFSET = 256;
+
+    private static final long OWNER = findOwnerOffset();
+
+    private MonitorOwners() {}
+
+    /// Looks for the word of an inflated monitor that holds this thread's id until it is released.
+    private static long findOwnerOffset() {
+        var probe = new Object();
+        boolean isInterrupted = false;
+        long id = ProgramThreads.monitorId();
+        synchronized (probe) {
+            try {
+                probe.wait(1);
+            } catch (InterruptedException _) {
+                isInterrupted = true;
+            }
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+            long header = UNSAFE.getLongVolatile(probe, 0L);
+            for (long at = Long.BYTES;
+                    (header & TAG) == INFLATED && at <= LAST_OFFSET;
+                    at += Long.BYTES) {
+                if (UNSAFE.getLong((header & ~TAG) + at) == id) {
+                    return at;
+                }
+            }
+        }
+        return -1;
+    }
+
+    /// Whether this JVM keeps the owner where this class can find it.
+    static boolean areKnown() {
+        return OWNER > 0;
+    }
+
+    /// Whether entering a monitor would block the calling thread.
+    public static boolean isHeldByOther(Object monitor) {
+        long owner = owner(monitor);
+        return owner != NONE && owner != DEFLATING && !Thread.holdsLock(monitor);
+    }
+
+    /// Whether a monitor is inflated, and names a thread as its owner.
+    public static boolean isRecordedOwner(Object monitor, long id) {
+        return owner(monitor) == id;
+    }
+
+    private static long owner(Object monitor) {
+        while (true) {
+            long header = UNSAFE.getLongVolatile(monitor, 0L);
+            if ((header & TAG) != INFLATED) {
+                return (header & TAG) == UNLOCKED ? NONE : ANONYMOUS;
+            }
+            long owner = UNSAFE.getLongVolatile(null, (header & ~TAG) + OWNER);
+            // The JVM may have deflated and freed the monitor meanwhile.
+            if (UNSAFE.getLongVolatile(monitor, 0L) == header) {
+                return owner;
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.faultline.jdk.natives;
+
+import io.faultline.jdk.Limitations;
+
+import java.io.File;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// A JNI library that is neither built in nor listed. Its imports decide the remedy.
+@SuppressWarnings("serial")
+final class UnlistedLibrary extends RuntimeException {
+
+    /// The file name without `lib`, the version, and the random part of a temporary file.
+    private static final Pattern STEM = Pattern.compile("(?:lib)?([A-Za-z_]+).*");
+
+    /// A library that imports one of these almost certainly calls it. Others, such as `abort`, are
+    /// for errors only.
+    private static final List<String> OBSTACLES =
+            List.of("pthread_create", "socket", "epoll_wait", "fork", "fopen");
+
+    /// Null if the library is likely to work once it is listed.
+    private final String obstacle;
+
+    UnlistedLibrary(List<SharedObject.Import> imports) {
+        super(null, null, false, false);
+        var names = imports.stream().map(it -> Libc.name(it.name())).toList();
+        obstacle = OBSTACLES.stream().filter(names::contains).findFirst().orElse(null);
+    }
+
+    /// Records the refusal, and returns the error for the program.
+    UnsatisfiedLinkError refusal(String file) {
+        var stem = STEM.matcher(new File(file).getName());
+        var name = stem.matches() ? stem.group(1) : new File(file).getName();
+        var why =
+                obstacle == null
+                        ? "is not allowed by default; set nativeLibraries: [" + name + "]"
+                        : "uses "
+                                + obstacle
+                                + " and so cannot run in virtual time; configure the program to"
+                                + " use a Java implementation instead";
+        // Netty probes for its transports and for OpenSSL in static initialisers.
+        return Limitations.refuse(
+                name.contains("netty")
+                        ? Limitations.Kind.OPTIONAL_LIBRARY
+                        : Limitations.Kind.LIBRARY,
+                "needs the JNI library " + name + ", which " + why,
+                JniLibraries.failure(file, "it " + why, null));
+    }
+}

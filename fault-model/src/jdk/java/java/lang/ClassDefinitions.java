@@ -1,0 +1,153 @@
+package java.lang;
+
+import io.faultline.jdk.ClassChanges;
+import io.faultline.jdk.InPlaceOf;
+
+import jdk.internal.vm.annotation.Hidden;
+
+import java.lang.invoke.MethodHandles.Lookup;
+import java.nio.ByteBuffer;
+import java.security.ProtectionDomain;
+import java.util.Arrays;
+
+/// Rewrites the classes that a program defines itself, through a class loader or a `Lookup`, like
+/// those of its class path.
+public final class ClassDefinitions {
+
+    /// The source that the JDK gives for the class of a `Proxy`.
+    private static final String PROXY = "__dynamic_proxy__";
+
+    /// `MethodHandleNatives.Constants.HIDDEN_CLASS`.
+    private static final int HIDDEN_CLASS = 2;
+
+    private ClassDefinitions() {}
+
+    /// Below `ClassLoader.defineClass` with an array.
+    @InPlaceOf(ClassLoader.class)
+    public static Class<?> defineClass1(
+            ClassLoader loader,
+            String name,
+            byte[] bytes,
+            int from,
+            int length,
+            ProtectionDomain domain,
+            String source) {
+        ProgramModules.prepare(loader);
+        var changes = changesFor(loader);
+        if (changes == null || PROXY.equals(source) || !isRange(bytes, from, length)) {
+            return GuardedDefinitions.define(loader, name, bytes, from, length, domain, source);
+        }
+        var code = Arrays.copyOfRange(bytes, from, from + length);
+        var agents = ProgramAgents.here();
+        if (agents != null) {
+            code = ProgramAgents.transformed(loader, name, domain, code);
+            var type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
+            agents.defined(type);
+            return type;
+        }
+        if (!(loader instanceof ClassChanges own && own.isRewritten(bytes))) {
+            code = changes.apply(code);
+        }
+        return GuardedDefinitions.define(loader, name, code, 0, code.length, domain, source);
+    }
+
+    /// Below `ClassLoader.defineClass` with a direct buffer.
+    @Hidden
+    @InPlaceOf(ClassLoader.class)
+    public static Class<?> defineClass2(
+            ClassLoader loader,
+            String name,
+            ByteBuffer buffer,
+            int from,
+            int length,
+            ProtectionDomain domain,
+            String source) {
+        if (changesFor(loader) == null) {
+            return ClassLoader.defineClass2(loader, name, buffer, from, length, domain, source);
+        }
+        var bytes = new byte[length];
+        buffer.get(from, bytes);
+        return defineClass1(loader, name, bytes, 0, length, domain, source);
+    }
+
+    /// Below `Lookup.defineClass`, and below all hidden classes. The JDK generates most of those,
+    /// and agents see none.
+    @Hidden
+    @InPlaceOf(ClassLoader.class)
+    public static Class<?> defineClass0(
+            ClassLoader loader,
+            Class<?> lookup,
+            String name,
+            byte[] bytes,
+            int from,
+            int length,
+            ProtectionDomain domain,
+            boolean initialise,
+            int flags,
+            Object data) {
+        var changes = (flags & HIDDEN_CLASS) == 0 ? changesFor(loader) : null;
+        if (changes == null) {
+            return GuardedDefinitions.define(
+                    loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
+        }
+        var code = Arrays.copyOfRange(bytes, from, from + length);
+        var agents = ProgramAgents.here();
+        code =
+                agents == null
+                        ? changes.apply(code)
+                        : ProgramAgents.transformed(loader, name, domain, code);
+        var type =
+                GuardedDefinitions.define(
+                        loader,
+                        lookup,
+                        name,
+                        code,
+                        0,
+                        code.length,
+                        domain,
+                        initialise,
+                        flags,
+                        data);
+        if (agents != null) {
+            agents.defined(type);
+        }
+        return type;
+    }
+
+    @Hidden
+    @InPlaceOf(value = Lookup.class, in = InPlaceOf.PROGRAMS)
+    public static Lookup defineHiddenClass(
+            Lookup lookup, byte[] bytes, boolean initialise, Lookup.ClassOption... options)
+            throws IllegalAccessException {
+        return lookup.defineHiddenClass(rewritten(lookup, bytes), initialise, options);
+    }
+
+    @Hidden
+    @InPlaceOf(value = Lookup.class, in = InPlaceOf.PROGRAMS)
+    public static Lookup defineHiddenClassWithClassData(
+            Lookup lookup,
+            byte[] bytes,
+            Object data,
+            boolean initialise,
+            Lookup.ClassOption... options)
+            throws IllegalAccessException {
+        return lookup.defineHiddenClassWithClassData(
+                rewritten(lookup, bytes), data, initialise, options);
+    }
+
+    private static byte[] rewritten(Lookup lookup, byte[] bytes) {
+        var changes = changesFor(lookup.lookupClass().getClassLoader());
+        return changes == null || bytes == null ? bytes : changes.apply(bytes.clone());
+    }
+
+    /// Returns null if the caller is no program, or all processes share the loader.
+    private static ClassChanges changesFor(ClassLoader loader) {
+        var jvm = ProgramAgents.isOfJvm(loader) ? null : ProgramThreads.jvm();
+        return jvm != null && jvm.loader() instanceof ClassChanges changes ? changes : null;
+    }
+
+    /// The JVM reports invalid arguments.
+    private static boolean isRange(byte[] bytes, int from, int length) {
+        return bytes != null && from >= 0 && length >= 0 && length <= bytes.length - from;
+    }
+}

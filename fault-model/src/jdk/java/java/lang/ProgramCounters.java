@@ -1,0 +1,60 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+
+/// The JVM's counters, as the platform MXBeans show them to a process. The real ones include other
+/// processes and earlier runs.
+public final class ProgramCounters {
+
+    private static final String JVM = "sun.management.VMManagement";
+
+    private ProgramCounters() {}
+
+    /// The JVM decides when classes are loaded and compiled, so those counters stay at 0.
+    @InPlaceOf(type = JVM, member = "getTotalClassCount", forPrograms = true)
+    @InPlaceOf(type = JVM, member = "getUnloadedClassCount", forPrograms = true)
+    @InPlaceOf(type = JVM, member = "getTotalCompileTime", forPrograms = true)
+    public static long zero(Object jvm) {
+        return 0;
+    }
+
+    @InPlaceOf(type = JVM, forPrograms = true)
+    public static int getAvailableProcessors(Object jvm) {
+        return ProgramRuntime.availableProcessors(null);
+    }
+
+    @InPlaceOf(type = JVM, forPrograms = true)
+    public static int getLiveThreadCount(Object jvm) {
+        return ProgramThreads.jvm().threads().length;
+    }
+
+    @InPlaceOf(type = JVM, forPrograms = true)
+    public static int getDaemonThreadCount(Object jvm) {
+        int count = 0;
+        for (var thread : ProgramThreads.jvm().threads()) {
+            count += thread.isDaemon() ? 1 : 0;
+        }
+        return count;
+    }
+
+    @InPlaceOf(type = JVM, forPrograms = true)
+    public static int getPeakThreadCount(Object jvm) {
+        return ProgramThreads.jvm().peakThreads();
+    }
+
+    @InPlaceOf(type = "sun.management.ThreadImpl", forPrograms = true)
+    public static void resetPeakThreadCount0() {
+        ProgramThreads.jvm().resetPeakThreads();
+    }
+
+    @InPlaceOf(type = JVM, forPrograms = true)
+    public static long getTotalThreadCount(Object jvm) {
+        return ProgramThreads.jvm().startedThreads();
+    }
+
+    /// As in a JVM that has not collected yet.
+    @InPlaceOf(type = "com.sun.management.internal.GcInfoBuilder", forPrograms = true)
+    public static Object getLastGcInfo(Object builder) {
+        return null;
+    }
+}

@@ -1,0 +1,91 @@
+package java.lang.invoke;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// The members of the JDK that are redirected in programs. The patch generates the rows from the
+/// `@InPlaceOf` annotations and the per-process fields.
+///
+/// The JDK needs this class to link its first lambda, so it must not contain one.
+final class Redirections {
+
+    /// By the name of the declaring class, then by name and descriptor. A per-process field has no
+    /// descriptor.
+    private static final Map<String, Map<String, Target>> TARGETS = new HashMap<>();
+
+    sealed interface Target {}
+
+    /// A static method or a constructor that runs instead of a member.
+    ///
+    /// @param forPrograms whether other threads than those of programs use the original
+    record Replacement(String owner, String name, String descriptor, boolean forPrograms)
+            implements Target {}
+
+    /// The place where each process keeps its value of a static field.
+    record Slot(String store, int index) implements Target {}
+
+    static {
+        register();
+    }
+
+    private Redirections() {}
+
+    /// Calls [#add] and [#addPerProcess] for each row. `RedirectionTable` supplies the body.
+    private static native void register();
+
+    static void add(
+            String type,
+            String member,
+            String owner,
+            String name,
+            String descriptor,
+            boolean forPrograms) {
+        membersOf(type).put(member, new Replacement(owner, name, descriptor, forPrograms));
+    }
+
+    static void addPerProcess(String type, String field, String store, int index) {
+        membersOf(type).put(field, new Slot(store, index));
+    }
+
+    private static Map<String, Target> membersOf(String type) {
+        TARGETS.putIfAbsent(type, new HashMap<>());
+        return TARGETS.get(type);
+    }
+
+    /// Returns null if a member is not redirected.
+    ///
+    /// @param kind how the member is referred to (JVMS 5.4.3.5)
+    static Target of(MemberName member, int kind) {
+        var type = member.getDeclaringClass();
+        if (isHashCode(member) && (type == Object.class || type.isInterface())) {
+            return kind == MethodHandleInfo.REF_invokeSpecial
+                    ? TARGETS.get("java.lang.System").get("identityHashCode(Ljava/lang/Object;)I")
+                    : TARGETS.get("java.lang.Object").get("hashCode()I");
+        }
+        // Asking a hidden class for its name would give it a number.
+        var members = type.isHidden() || !isOfJdk(type) ? null : TARGETS.get(type.getName());
+        if (members == null) {
+            return null;
+        }
+        if (!member.isField()) {
+            return members.get(member.getName().concat(member.getMethodDescriptor()));
+        }
+        var read =
+                kind == MethodHandleInfo.REF_getStatic
+                        ? members.get(
+                                member.getName().concat(member.getFieldType().descriptorString()))
+                        : null;
+        return read == null ? members.get(member.getName()) : read;
+    }
+
+    private static boolean isHashCode(MemberName member) {
+        return member.isMethod()
+                && !member.isStatic()
+                && "hashCode".equals(member.getName())
+                && "()I".equals(member.getMethodDescriptor());
+    }
+
+    static boolean isOfJdk(Class<?> type) {
+        return ProgramAgents.isOfJvm(type.getClassLoader());
+    }
+}

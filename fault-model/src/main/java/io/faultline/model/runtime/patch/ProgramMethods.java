@@ -1,0 +1,191 @@
+package io.faultline.model.runtime.patch;
+
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+
+import java.lang.classfile.AccessFlags;
+import java.lang.classfile.AnnotationValue;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.attribute.AnnotationDefaultAttribute;
+import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.function.Consumer;
+
+/// Rewrites a method of a program so that a thread never blocks inside the JVM, where the scheduler
+/// cannot see it.
+///
+/// The JVM blocks the carrier of a thread that needs a class whose initialiser another thread is
+/// running, and of a pinned thread that contends for a monitor. So each instruction that may do
+/// either is preceded by a call that waits in virtual time until it will not.
+///
+/// A `synchronized` method takes its monitor before its first instruction, so it becomes a method
+/// with a `synchronized` block. An `AnnotationDefault` attribute, which means nothing on a method
+/// with code, tells reflection to show the modifier again.
+final class ProgramMethods {
+
+    private static final ClassDesc MONITORS = ClassDesc.of("java.lang.PinnedMonitors");
+    private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(CD_Object, CD_Object);
+    private static final MethodTypeDesc AWAIT_LOADER =
+            MethodTypeDesc.of(CD_Class, CD_Object, CD_String);
+
+    /// The largest method that is sure to have room for a call before each `new` and static access.
+    private static final int SMALL_METHOD = 12_000;
+
+    private static final int GUARD_SIZE = 6;
+    private static final int METHOD_SIZE = 30_000;
+
+    private final MethodModel method;
+    private final ClassModel type;
+    private final boolean isInitialiser;
+    private final boolean guardsOwnClass;
+    private boolean hasRoom = true;
+
+    private ProgramMethods(MethodModel method) {
+        this.method = method;
+        this.type = method.parent().orElseThrow();
+        this.isInitialiser = InitialiserHooks.is(method);
+        // An object can reach another thread while the initialiser of its class is running.
+        this.guardsOwnClass =
+                !method.flags().has(AccessFlag.STATIC)
+                        && type.methods().stream().anyMatch(InitialiserHooks::is);
+    }
+
+    /// Adds the rewritten method to a class.
+    ///
+    /// @param first is applied to the code before the hooks of this class
+    static void transform(ClassBuilder to, MethodModel method, CodeTransform first) {
+        var rewriting = new ProgramMethods(method);
+        boolean locks = rewriting.needsBlock();
+        to.transformMethod(
+                method,
+                (changed, element) -> {
+                    switch (element) {
+                        case AccessFlags flags when locks ->
+                                changed.withFlags(flags.flagsMask() & ~ClassFile.ACC_SYNCHRONIZED)
+                                        .with(
+                                                AnnotationDefaultAttribute.of(
+                                                        AnnotationValue.ofBoolean(true)));
+                        case CodeModel code ->
+                                changed.transformCode(code, rewriting.after(first, code));
+                        default -> changed.with(element);
+                    }
+                });
+    }
+
+    /// The JVM ignores the attribute in class files before Java 5.
+    private boolean needsBlock() {
+        return method.flags().has(AccessFlag.SYNCHRONIZED)
+                && !isInitialiser
+                && type.majorVersion() >= ClassFile.JAVA_5_VERSION
+                && method.code().isPresent()
+                && method.findAttribute(Attributes.annotationDefault()).isEmpty();
+    }
+
+    private CodeTransform after(CodeTransform first, CodeModel code) {
+        hasRoom = fits((CodeAttribute) code);
+        var all = first.andThen(this::guard);
+        if (needsBlock()) {
+            all = all.andThen(locking(to -> pushMonitor(atFirstLine(to, code))));
+        }
+        if (UpcallHooks.isLoaderEntry(method)) {
+            all = all.andThen(locking(ProgramMethods::pushLoaderLock));
+        }
+        if (UpcallHooks.loadsClasses(method)) {
+            all = all.andThen(UpcallHooks.aroundLoading());
+        }
+        return isInitialiser ? all.andThen(UpcallHooks.aroundInitialiser(method)) : all;
+    }
+
+    /// Generated tables come close to the JVM's limit of 65,535 bytes, and other transformations
+    /// need room as well.
+    private boolean fits(CodeAttribute code) {
+        return code.codeLength() <= SMALL_METHOD
+                || code.codeLength()
+                                + GUARD_SIZE
+                                        * code.elementStream()
+                                                .filter(it -> classUsedBy(it) != null)
+                                                .count()
+                        <= METHOD_SIZE;
+    }
+
+    private void guard(CodeBuilder to, CodeElement element) {
+        var used = hasRoom ? classUsedBy(element) : null;
+        if (used != null) {
+            to.ldc(used).invokestatic(UpcallHooks.INITIALISERS, "await", UpcallHooks.OF_CLASS);
+        } else if (element instanceof MonitorInstruction monitor
+                && monitor.opcode() == Opcode.MONITORENTER) {
+            to.dup().invokestatic(MONITORS, "await", OF_OBJECT).pop();
+        }
+        to.with(element);
+    }
+
+    /// Returns the program's class that an instruction initialises (JVMS 5.5), or null.
+    private ClassEntry classUsedBy(CodeElement element) {
+        var used =
+                switch (element) {
+                    case NewObjectInstruction made -> made.className();
+                    case FieldInstruction access
+                            when access.opcode() == Opcode.GETSTATIC
+                                    || access.opcode() == Opcode.PUTSTATIC ->
+                            access.owner();
+                    case InvokeInstruction call when call.opcode() == Opcode.INVOKESTATIC ->
+                            call.owner();
+                    default -> null;
+                };
+        return used == null
+                        || !guardsOwnClass && used.equals(type.thisClass())
+                        || InitialisationGuards.isOfJdk(used)
+                ? null
+                : used;
+    }
+
+    private static CodeTransform locking(Consumer<CodeBuilder> monitor) {
+        return Bracket.of(
+                TypeKind.REFERENCE,
+                to -> {
+                    monitor.accept(to);
+                    to.invokestatic(MONITORS, "await", OF_OBJECT).dup().monitorenter();
+                },
+                CodeBuilder::monitorexit);
+    }
+
+    private void pushMonitor(CodeBuilder to) {
+        if (method.flags().has(AccessFlag.STATIC)) {
+            to.ldc(type.thisClass());
+        } else {
+            to.aload(0);
+        }
+    }
+
+    /// A thread that waits for the monitor is shown at the first line of the method.
+    private static CodeBuilder atFirstLine(CodeBuilder to, CodeModel code) {
+        code.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(to::with);
+        return to;
+    }
+
+    /// Returns early with a class that another thread has loaded meanwhile, as the JVM does.
+    private static void pushLoaderLock(CodeBuilder to) {
+        to.aload(0).aload(1).invokestatic(UpcallHooks.LOADING, "awaitTurn", AWAIT_LOADER).dup();
+        to.ifThen(Opcode.IFNONNULL, CodeBuilder::areturn).pop();
+        to.aload(0).invokestatic(UpcallHooks.LOADING, "lockOf", OF_OBJECT);
+    }
+}

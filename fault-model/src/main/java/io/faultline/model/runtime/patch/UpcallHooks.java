@@ -1,0 +1,70 @@
+package io.faultline.model.runtime.patch;
+
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_Throwable;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.Set;
+
+/// Brackets the methods of a program that the JVM calls on its own: static initialisers, and the
+/// methods of class loaders. A thread is pinned inside them, so the scheduler must know that it is
+/// there. See `ClassInitialisers` and `ClassLoading` in `java.lang`.
+final class UpcallHooks {
+
+    static final ClassDesc LOADING = ClassDesc.of("java.lang.ClassLoading");
+    static final ClassDesc INITIALISERS = ClassDesc.of("java.lang.ClassInitialisers");
+    static final MethodTypeDesc OF_CLASS = MethodTypeDesc.of(CD_void, CD_Class);
+
+    private static final ClassDesc LIMITATIONS = ClassDesc.of("io.faultline.jdk.Limitations");
+    private static final String ENTRY = "loadClass(Ljava/lang/String;)Ljava/lang/Class;";
+    private static final Set<String> LOADING_METHODS =
+            Set.of(
+                    ENTRY,
+                    "loadClass(Ljava/lang/String;Z)Ljava/lang/Class;",
+                    "findClass(Ljava/lang/String;)Ljava/lang/Class;");
+
+    private UpcallHooks() {}
+
+    /// Whether a method has the signature of one through which the JVM loads classes.
+    static boolean loadsClasses(MethodModel method) {
+        return !method.flags().has(AccessFlag.STATIC)
+                && LOADING_METHODS.contains(signature(method));
+    }
+
+    /// Whether a method has the signature that the JVM calls directly.
+    static boolean isLoaderEntry(MethodModel method) {
+        return loadsClasses(method) && ENTRY.equals(signature(method));
+    }
+
+    private static String signature(MethodModel method) {
+        return method.methodName().stringValue() + method.methodType().stringValue();
+    }
+
+    static CodeTransform aroundLoading() {
+        return Bracket.of(
+                TypeKind.INT,
+                to -> to.invokestatic(LOADING, "begin", MethodTypeDesc.of(CD_int)),
+                to -> to.invokestatic(LOADING, "end", MethodTypeDesc.of(CD_void, CD_int)));
+    }
+
+    static CodeTransform aroundInitialiser(MethodModel method) {
+        var type = method.parent().orElseThrow().thisClass();
+        return Bracket.of(
+                TypeKind.REFERENCE,
+                to -> to.ldc(type).dup().invokestatic(INITIALISERS, "begin", OF_CLASS),
+                to -> to.invokestatic(INITIALISERS, "end", OF_CLASS),
+                to ->
+                        to.dup()
+                                .invokestatic(
+                                        LIMITATIONS,
+                                        "initialiserFailed",
+                                        MethodTypeDesc.of(CD_void, CD_Throwable)));
+    }
+}

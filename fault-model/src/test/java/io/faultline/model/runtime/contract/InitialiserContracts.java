@@ -1,0 +1,204 @@
+package io.faultline.model.runtime.contract;
+
+import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.start;
+import static io.faultline.model.runtime.contract.Contracts.timed;
+
+import java.io.ObjectStreamClass;
+import java.io.Serializable;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/// Static initialisers that wait while other threads run.
+final class InitialiserContracts {
+
+    private static final Object MONITOR = new Object();
+    private static final List<String> EVENTS = new CopyOnWriteArrayList<>();
+
+    private InitialiserContracts() {}
+
+    private static int pause(long millis) {
+        attempt(() -> Thread.sleep(millis));
+        return 7;
+    }
+
+    @SuppressWarnings("serial")
+    static class Slow implements Serializable {
+        static int value = pause(400);
+
+        static int read() {
+            return value;
+        }
+    }
+
+    @SuppressWarnings("serial")
+    static final class Child extends Slow {}
+
+    static void everyUseOfAClassWaitsForItsInitialiser() throws Exception {
+        IntSupplier reference = Slow::read;
+        Supplier<Slow> constructor = Slow::new;
+        var handle =
+                MethodHandles.lookup()
+                        .findStatic(Slow.class, "read", MethodType.methodType(int.class));
+        List<Contracts.Body> uses =
+                List.of(
+                        () -> EVENTS.add("field " + Slow.value),
+                        () -> Slow.value = 7,
+                        Slow::read,
+                        () -> EVENTS.add("new " + (new Slow() instanceof Child)),
+                        Child::new,
+                        () -> EVENTS.add("inherited " + Child.read()),
+                        reference::getAsInt,
+                        constructor::get,
+                        () -> Class.forName(Slow.class.getName()),
+                        () -> Slow.class.getDeclaredMethod("read").invoke(null),
+                        () -> Slow.class.getDeclaredField("value").get(null),
+                        () -> Slow.class.getDeclaredConstructor().newInstance(),
+                        () -> MethodHandles.lookup().ensureInitialized(Slow.class),
+                        () -> ObjectStreamClass.lookup(Slow.class).getSerialVersionUID(),
+                        () ->
+                                MethodHandleProxies.asInterfaceInstance(IntSupplier.class, handle)
+                                        .getAsInt());
+        var first = start(Slow::read);
+        Thread.sleep(100);
+        var threads = uses.stream().map(Contracts::start).toList();
+        Thread.sleep(100);
+        say(threads.stream().allMatch(Thread::isAlive));
+        first.join();
+        for (var thread : threads) {
+            thread.join();
+        }
+        say(EVENTS.stream().sorted().toList());
+    }
+
+    interface WithDefault {
+        int VALUE = pause(300);
+
+        default int value() {
+            return VALUE;
+        }
+    }
+
+    interface WithoutDefault {
+        int VALUE = pause(300);
+    }
+
+    static final class Implementor implements WithDefault {}
+
+    static final class Marked implements WithoutDefault {}
+
+    static void aClassWaitsOnlyForInterfacesWithDefaultMethods() throws Exception {
+        start(() -> EVENTS.add("" + WithDefault.VALUE));
+        start(() -> EVENTS.add("" + WithoutDefault.VALUE));
+        Thread.sleep(100);
+        say(timed(Marked::new));
+        say(timed(Implementor::new));
+    }
+
+    static final class Failing {
+        static final int VALUE = pause(200) / Integer.getInteger("absent", 0);
+    }
+
+    static void aWaitingThreadLearnsThatTheInitialiserFailed() throws Exception {
+        var first = start(() -> say(Failing.VALUE));
+        Thread.sleep(100);
+        try {
+            say(Failing.VALUE);
+        } catch (NoClassDefFoundError e) {
+            first.join();
+            say(e.getMessage());
+        }
+    }
+
+    static final class Starter {
+        static final Thread WORKER;
+        static int value;
+
+        static {
+            WORKER = new Thread(() -> say("worker sees " + value));
+            WORKER.start();
+            value = pause(200);
+        }
+    }
+
+    static void aLambdaOfTheClassWaitsForTheInitialiserThatStartedIt() throws Exception {
+        Starter.WORKER.join();
+    }
+
+    static void waitingForAnInitialiserKeepsInterruptAndPermit() throws Exception {
+        start(Slow::read);
+        Thread.sleep(100);
+        var main = Thread.currentThread();
+        start(() -> {
+            Thread.sleep(100);
+            main.interrupt();
+        });
+        say(Slow.read() + " " + Thread.interrupted());
+        LockSupport.park();
+    }
+
+    static final class Locking {
+        static {
+            synchronized (MONITOR) {
+                say("block");
+            }
+            register();
+        }
+    }
+
+    private static synchronized void register() {
+        say("method");
+    }
+
+    private static synchronized void holdClass(CountDownLatch held) {
+        held.countDown();
+        pause(400);
+    }
+
+    static void anInitialiserWaitsForMonitorsOfSleepingThreads() throws Exception {
+        var held = new CountDownLatch(2);
+        start(() -> holdClass(held));
+        start(() -> {
+            synchronized (MONITOR) {
+                held.countDown();
+                pause(200);
+            }
+        });
+        held.await();
+        say(timed(Locking::new));
+    }
+
+    static final class Waiting {
+        static {
+            synchronized (MONITOR) {
+                synchronized (MONITOR) {
+                    attempt(() -> say("timeout " + timed(() -> MONITOR.wait(100))));
+                    attempt(() -> say("notified " + timed(MONITOR::wait)));
+                    attempt(MONITOR::wait);
+                }
+                say(Thread.holdsLock(MONITOR) + " " + Thread.interrupted());
+            }
+            say(Thread.holdsLock(MONITOR));
+            attempt(MONITOR::wait);
+        }
+    }
+
+    static void anInitialiserWaitsOnAMonitor() throws Exception {
+        var waiting = start(Waiting::new);
+        Thread.sleep(300);
+        synchronized (MONITOR) {
+            MONITOR.notifyAll();
+        }
+        Thread.sleep(100);
+        waiting.interrupt();
+        waiting.join();
+    }
+}
