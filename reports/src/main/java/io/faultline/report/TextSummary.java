@@ -14,6 +14,7 @@ import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tag;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
 
@@ -87,12 +88,19 @@ public record TextSummary(boolean colour) {
         var grave = Finding.grave(result.findings(), result.outcome().clock());
         var reason =
                 grave.isEmpty()
-                        ? result.reason().map(first -> first.name() + ", " + first.remark())
+                        ? result.reason().map(TextSummary::sentence)
                         : Optional.of(grave.getFirst().inShort() + others(grave.size() - 1));
         return reason.or(() -> harmToData(result))
                 .or(() -> uncaught(failures))
                 .map(it -> ": " + Quantity.inMilliseconds(it))
                 .orElse("");
+    }
+
+    /// The cause of an incomplete run says more than the name of its check, which it contradicts.
+    private static String sentence(Judgement reason) {
+        return reason.concern() == Concern.COMPLETION
+                ? reason.finding()
+                : reason.name() + ", " + reason.remark();
     }
 
     private static Optional<String> harmToData(Result result) {

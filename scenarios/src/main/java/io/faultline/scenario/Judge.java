@@ -304,7 +304,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         falseStart.ifPresent(start ->
                 judgements.replaceAll(judgement ->
                         decided.contains(judgement.name()) ? judgement : start.excuse(judgement)));
-        SubstituteChecks.apply(trace, judgements);
+        judgements.addAll(SubstituteChecks.of(trace));
         scenario.programs().ifPresent(it -> new LaunchNotes(it, trace).addTo(judgements));
         completion(outcome, failed, judgements);
         if (!isComplete(outcome)) {

@@ -8,12 +8,14 @@ import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.execution.Inspection;
 import io.faultline.scenario.execution.MemoryWatch;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.judge.Limitation;
 import io.faultline.scenario.judge.ProgressJudge;
 import io.faultline.scenario.worker.Running;
 
@@ -186,6 +188,8 @@ public record Run(Result result, SimulationOutput remains) {
         remains.memory()
                 .ifPresent(
                         shortage -> MemoryWatch.explain(judgements, outcome, scenario, shortage));
+        Limitation.of(trace, remains.refusal(), outcome.clock(), judgements)
+                .ifPresent(limitation -> limitation.applyTo(judgements));
         var result =
                 new Result(
                         scenario.name(),
@@ -218,12 +222,25 @@ public record Run(Result result, SimulationOutput remains) {
     }
 
     /// The program that has ended with an error before anything went wrong, if one did and nothing
-    /// is expected of its exit code.
+    /// is expected of its exit code. An exit that a [#limitation] explains does not count.
     public Optional<FalseStart> falseStart() {
         var judgements = result.verdict().judgements();
         return FalseStart.all(remains.trace()).stream()
-                .filter(start -> judgements.contains(start.judgement()))
+                .filter(start -> judgements.contains(start.judgement()) && limitation().isEmpty())
                 .findFirst();
+    }
+
+    /// The check that names what Faultline does not simulate, if that left the run inconclusive.
+    public Optional<Judgement> limitation() {
+        var verdict = result.verdict();
+        return Limitation.of(
+                        remains.trace(),
+                        remains.refusal(),
+                        remains.outcome().clock(),
+                        verdict.judgements())
+                .map(Limitation::check)
+                .filter(verdict.judgements()::contains)
+                .filter(_ -> verdict.answer() == Answer.INCONCLUSIVE);
     }
 
     /// Whether all expectations held.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
-import io.faultline.model.runtime.UnsupportedInSimulation;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,9 +32,9 @@ class NativeLibrariesTest {
     }
 
     private static String refusal(Run run) {
-        var cause = run.failure().orElseThrow().getCause();
-        assertThat(cause).isInstanceOf(UnsupportedInSimulation.class);
-        return cause.getMessage();
+        assertThat(run.failure()).isEmpty();
+        assertThat(run.result().verdict().exitCodeAllowingVacuous()).isEqualTo(2);
+        return run.limitation().orElseThrow().finding();
     }
 
     private static Sketch bank(String journal, String synchronous, String fault) {
@@ -89,7 +88,7 @@ class NativeLibrariesTest {
         assertThat(printed(scenario("listed").with("programs.packer.nativeLibraries", "[]").run()))
                 .singleElement()
                 .asString()
-                .contains("libbrotli.so", "add a part of its file name to", "nativeLibraries");
+                .contains("libbrotli.so", "set nativeLibraries: [brotli]");
     }
 
     @Test

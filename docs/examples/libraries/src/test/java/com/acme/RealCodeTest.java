@@ -179,6 +179,6 @@ class RealCodeTest {
                 .contains("faultline: com.acme.RealCodeTest$Starts.main(RealCodeTest.java:")
                 .contains("starts or looks up another process", "not supported in virtual time")
                 .doesNotContain("shrink");
-        assertThat(code).isEqualTo(65);
+        assertThat(code).isEqualTo(2);
     }
 }

@@ -1,12 +1,10 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.report.JUnitXml;
 import io.faultline.report.Report;
 import io.faultline.report.TextSummary;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
-import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.FileText;
@@ -128,6 +126,7 @@ final class RunCommand implements Callable<Integer> {
                                     written.places()
                                             .near("programs." + start.program() + ".main")
                                             .problem(Quantity.inMilliseconds(start.sentence()))));
+            run.limitation().ifPresent(check -> err.println("faultline: " + check.finding()));
             hint(run, results);
             return run.failure().map(this::brokenDown).orElse(exitCode(run));
         }
@@ -196,10 +195,6 @@ final class RunCommand implements Callable<Integer> {
 
     /// Says what can be done next about a run that went wrong.
     private void hint(Run run, Path results) throws IOException {
-        if (run.failure().map(Throwable::getCause).orElse(null)
-                instanceof UnsupportedInSimulation) {
-            return; // What it does is known.
-        }
         boolean violated = run.result().verdict().answer() == Answer.VIOLATED;
         if (violated && run.failure().isEmpty()) {
             progress.next("explain", source.arguments(results));
@@ -211,10 +206,6 @@ final class RunCommand implements Callable<Integer> {
 
     private int brokenDown(Exception failure) {
         var err = spec.commandLine().getErr();
-        if (failure.getCause() instanceof UnsupportedInSimulation refusal) {
-            err.println("faultline: " + Printable.of(refusal.getMessage()));
-            return Exit.INVALID_SCENARIO;
-        }
         if (failure.getCause() instanceof UncheckedIOException unwritten
                 && OwnCode.culprit(failure).isEmpty()) {
             throw unwritten;

@@ -47,7 +47,7 @@ final class ForkedRunner implements Runner {
                     .run(
                             job,
                             options.watcher()::runs,
-                            remains -> remains.failure().isEmpty() && !options.isFresh(),
+                            remains -> remains.hasStopped() && !options.isFresh(),
                             remains -> remains.memory().isPresent());
         } catch (AbandonedJobException _) {
             return SimulationOutput.abandoned();

@@ -11,6 +11,7 @@ import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.script.Script;
@@ -59,6 +60,7 @@ public final class InProcessRunner implements Runner {
                         .filter(Inspection::isPossible)
                         .map(_ -> new OutputLimit(simulation, scenario.limits()));
         var failure = Optional.<SimulationException>empty();
+        var refusal = Optional.<String>empty();
         Ended ended;
         try {
             options.watcher().runs(Running.of(simulation));
@@ -67,7 +69,11 @@ public final class InProcessRunner implements Runner {
                     ready.clients.run(
                             hangs.around(end -> stops.runUntil(end, simulation, ready.world)));
         } catch (SimulationException broken) {
-            failure = memory.explains(broken) ? Optional.empty() : Optional.of(broken);
+            if (broken.getCause() instanceof UnsupportedInSimulation unsupported) {
+                refusal = Optional.of(unsupported.getMessage());
+            } else if (!memory.explains(broken)) {
+                failure = Optional.of(broken);
+            }
             ended =
                     Ended.byItself(
                             new Outcome(
@@ -83,6 +89,7 @@ public final class InProcessRunner implements Runner {
                 ended.outcome(),
                 ended.failed().stream().map(Threshold::toString).toList(),
                 failure,
+                refusal,
                 memory.exhausted(),
                 output.flatMap(OutputLimit::exceeded),
                 ready.world.truth().partings(),

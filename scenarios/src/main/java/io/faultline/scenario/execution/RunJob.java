@@ -71,17 +71,12 @@ record RunJob(
 
     private SimulationOutput run(Consumer<Running> watcher, Stops stops) {
         var remains =
-                LoaderPool.run(() -> simulate(watcher, stops), RunJob::hasStopped)
+                LoaderPool.run(() -> simulate(watcher, stops), SimulationOutput::hasStopped)
                         .orElseThrow(SpoiledJvmException::new);
-        if (hasStopped(remains)) {
+        if (remains.hasStopped()) {
             TransformedClasses.saveAll();
         }
         return remains;
-    }
-
-    /// Or else a program may still be at work, and this JVM is given up.
-    private static boolean hasStopped(SimulationOutput remains) {
-        return remains.failure().isEmpty() && remains.memory().isEmpty();
     }
 
     /// Runs the simulation, and leaves its programs in memory.

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 /// @param failed the thresholds that ended it early, as they are written; none if it ended by
 ///   itself
 /// @param failure the fault of our own that broke it down, if one did
+/// @param refusal what a program did that cannot be simulated, with a remedy, if that ended it
 /// @param memory how memory was short, if that ended it
 /// @param flood who exceeded the output limit, if that ended it
 /// @param partings how the network was cut
@@ -38,6 +39,7 @@ public record SimulationOutput(
         Outcome outcome,
         List<String> failed,
         Optional<SimulationException> failure,
+        Optional<String> refusal,
         Optional<Shortage> memory,
         Optional<String> flood,
         List<Parting> partings,
@@ -63,9 +65,15 @@ public record SimulationOutput(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 List.of(),
                 HangDumps.NONE);
+    }
+
+    /// Whether no thread of a program can still be running, so that the JVM can be used again.
+    boolean hasStopped() {
+        return failure.isEmpty() && refusal.isEmpty() && memory.isEmpty();
     }
 
     public SimulationOutput {

@@ -9,6 +9,7 @@ import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.compare.Figure;
 import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.judge.Limitation;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.sweep.Influence;
 import io.faultline.scenario.sweep.Influences;
@@ -284,9 +285,11 @@ public final class Tuning implements Planner {
     /// Why a run of programs says nothing about its settings. Its counts are zero, which would
     /// otherwise look ideal.
     private Optional<String> defect(RunRecord record) {
-        var falseStart = record.findings().get(FalseStart.NAME);
-        if (falseStart != null) {
-            return Optional.of("with seed %s, %s".formatted(record.seed(), falseStart));
+        for (var check : List.of(Limitation.NAME, FalseStart.NAME)) {
+            var finding = record.findings().get(check);
+            if (finding != null) {
+                return Optional.of("with seed %s, %s".formatted(record.seed(), finding));
+            }
         }
         boolean needsCalls =
                 plan.figures().stream()

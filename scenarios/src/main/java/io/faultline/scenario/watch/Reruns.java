@@ -2,7 +2,6 @@ package io.faultline.scenario.watch;
 
 import io.faultline.kernel.Progress;
 import io.faultline.model.Kind;
-import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.report.HtmlReport;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
@@ -157,7 +156,8 @@ final class Reruns implements AutoCloseable {
         var problems =
                 run
                         .failure()
-                        .map(broken -> problem(scenario, broken))
+                        .map(broken -> problem(scenario, broken.getMessage()))
+                        .or(() -> run.limitation().map(it -> problem(scenario, it.finding())))
                         .or(() ->
                                 run.falseStart()
                                         .map(it ->
@@ -178,12 +178,7 @@ final class Reruns implements AutoCloseable {
         problems.forEach(problem -> said.accept(problem.withExcerpt()));
     }
 
-    /// What a program does that cannot be simulated is no mistake.
-    private static Problem problem(Scenario scenario, Exception broken) {
-        var message =
-                broken.getCause() instanceof UnsupportedInSimulation refusal
-                        ? refusal.getMessage()
-                        : broken.getMessage();
+    private static Problem problem(Scenario scenario, String message) {
         return new Problem(scenario.name(), 0, 0, message, "");
     }
 
