@@ -1,0 +1,106 @@
+package io.faultline.scenario.conformance;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The published test jar of a library.
+///
+/// @param tests the artifact that has it under the classifier `tests`
+/// @param dependencies what the tests need besides JUnit
+/// @param classes matches the names of the test classes that are run
+record LibrarySuite(String name, String tests, List<String> dependencies, Pattern classes) {
+
+    private static final String PIONEER = "org.junit-pioneer:junit-pioneer:2.3.0";
+    private static final String LANG = "org.apache.commons:commons-lang3:3.20.0";
+    private static final String IO = "commons-io:commons-io:2.20.0";
+    private static final String MOCKITO = "org.mockito:mockito-core:4.11.0";
+    private static final String BYTE_BUDDY = "net.bytebuddy:byte-buddy:1.17.8";
+    private static final String HAMCREST = "org.hamcrest:hamcrest:3.0";
+    private static final String ASSERTJ = "org.assertj:assertj-core:3.27.7";
+    private static final String NETTY = "4.1.130.Final";
+
+    static final List<LibrarySuite> ALL =
+            List.of(
+                    of(
+                            "commons-lang",
+                            LANG,
+                            ".*Test",
+                            LANG,
+                            PIONEER,
+                            BYTE_BUDDY,
+                            MOCKITO,
+                            "org.easymock:easymock:5.6.0",
+                            "org.apache.commons:commons-text:1.14.0"),
+                    of(
+                            "commons-io",
+                            IO,
+                            ".*Test",
+                            IO,
+                            LANG,
+                            PIONEER,
+                            BYTE_BUDDY,
+                            MOCKITO,
+                            "com.google.jimfs:jimfs:1.3.1",
+                            "commons-codec:commons-codec:1.19.0"),
+                    of(
+                            "commons-pool",
+                            "org.apache.commons:commons-pool2:2.12.1",
+                            ".*\\.Test\\w+",
+                            "org.apache.commons:commons-pool2:2.12.1",
+                            LANG,
+                            HAMCREST,
+                            "cglib:cglib:3.3.0"),
+                    of(
+                            "guava",
+                            "com.google.guava:guava-tests:23.0",
+                            ".*\\.(base|cache|concurrent|eventbus|hash|io|net|reflect)\\.\\w+Test",
+                            "com.google.guava:guava-testlib:23.0",
+                            "com.google.guava:guava:23.0",
+                            "com.google.truth:truth:0.35",
+                            "org.easymock:easymock:5.6.0",
+                            "com.google.jimfs:jimfs:1.1",
+                            BYTE_BUDDY,
+                            MOCKITO),
+                    of(
+                            "netty-common",
+                            "io.netty:netty-common:" + NETTY,
+                            ".*Test",
+                            "io.netty:netty-common:" + NETTY,
+                            BYTE_BUDDY,
+                            MOCKITO,
+                            HAMCREST,
+                            ASSERTJ,
+                            "org.slf4j:slf4j-nop:1.7.36"),
+                    of(
+                            "netty-buffer",
+                            "io.netty:netty-buffer:" + NETTY,
+                            ".*Test",
+                            "io.netty:netty-buffer:" + NETTY,
+                            BYTE_BUDDY,
+                            MOCKITO,
+                            HAMCREST,
+                            ASSERTJ),
+                    of(
+                            "bcel",
+                            "org.apache.bcel:bcel:6.11.0",
+                            ".*Test(Case)?",
+                            "org.apache.bcel:bcel:6.11.0",
+                            IO),
+                    of(
+                            "jexl",
+                            "org.apache.commons:commons-jexl3:3.5.0",
+                            ".*Test",
+                            "org.apache.commons:commons-jexl3:3.5.0",
+                            LANG,
+                            "com.google.code.gson:gson:2.13.2"));
+
+    private static LibrarySuite of(
+            String name, String tests, String classes, String... dependencies) {
+        return new LibrarySuite(name, tests, List.of(dependencies), Pattern.compile(classes));
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
