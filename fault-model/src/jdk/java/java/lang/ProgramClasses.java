@@ -63,6 +63,23 @@ public final class ProgramClasses {
         return original(type.getSuperclass());
     }
 
+    /// Netty finds virtual threads in this way, and does not recycle objects on them.
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    public static boolean isInstance(Class<?> type, Object object) {
+        return type.isInstance(object)
+                && (!isVirtualThread(type) || ProgramThreads.looksVirtual((Thread) object));
+    }
+
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    public static boolean isAssignableFrom(Class<?> type, Class<?> other) {
+        return type.isAssignableFrom(other)
+                && !(isVirtualThread(type) && ProgramThread.class.isAssignableFrom(other));
+    }
+
+    private static boolean isVirtualThread(Class<?> type) {
+        return type == BaseVirtualThread.class || type == VirtualThread.class;
+    }
+
     /// Returns the JDK's class for one that replaces it, and any other class unchanged.
     private static Class<?> original(Class<?> type) {
         if (type == ProgramThread.class) {

@@ -101,6 +101,17 @@ final class LanguageContracts {
         worker.join();
     }
 
+    static void onlyVirtualThreadsAreInstancesOfTheirClass() throws Exception {
+        var virtual = Class.forName("java.lang.BaseVirtualThread");
+        for (var thread :
+                List.of(
+                        Thread.currentThread(),
+                        new Worker(),
+                        Thread.ofVirtual().unstarted(() -> {}))) {
+            say(virtual.isInstance(thread) + " " + virtual.isAssignableFrom(thread.getClass()));
+        }
+    }
+
     @SuppressWarnings("serial")
     static final class Counter implements Serializable {
         private int count;
