@@ -1,10 +1,11 @@
 package java.lang;
 
 import io.faultline.jdk.HashCodes;
+import io.faultline.jdk.InPlaceOf;
 
 /// Applies `--add-opens` and `--add-exports` to the unnamed modules of one process. The JVM's own
 /// `ALL-UNNAMED` would include the other processes and later runs.
-final class ProgramModules {
+public final class ProgramModules {
 
     private ProgramModules() {}
 
@@ -25,6 +26,15 @@ final class ProgramModules {
             var module = ModuleLayer.boot().findModule(access.module()).orElseThrow();
             grant(module, access.name(), unnamed, access.isOpen());
         }
+    }
+
+    /// The hash code for the JDK's tables of exports, which are never iterated. Programs see one
+    /// code for all unnamed modules, with which these tables would take quadratic time.
+    @InPlaceOf(value = System.class, in = "java.lang.WeakPairMap")
+    public static int identityHashCode(Object key) {
+        return key instanceof Module module && !module.isNamed() && module.getClassLoader() != null
+                ? module.getClassLoader().nameAndId().hashCode()
+                : HashCodes.identityHashCode(key);
     }
 
     /// Exports or opens a package to one module of the calling process.

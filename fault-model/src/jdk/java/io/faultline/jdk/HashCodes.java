@@ -182,7 +182,7 @@ public final class HashCodes {
         return code == 0 ? 1 : code;
     }
 
-    @InPlaceOf(System.class)
+    @InPlaceOf(value = System.class, except = "java.lang.WeakPairMap")
     public static int identityHashCode(Object object) {
         if (object == null) {
             return 0;
