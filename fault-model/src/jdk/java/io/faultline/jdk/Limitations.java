@@ -13,7 +13,8 @@ import java.util.List;
 /// is reported when the process shows that it needed the feature.
 public final class Limitations {
 
-    /// How long after a refusal an exit with an error counts as its consequence, in nanoseconds.
+    /// How long after a refusal a failure that does not name it counts as its consequence, in
+    /// nanoseconds.
     private static final long EXIT_WINDOW = 5_000_000_000L;
 
     /// Bounds the search through causes and suppressed exceptions, and the refusals that are kept.
@@ -27,6 +28,10 @@ public final class Limitations {
         /// A JNI library that programs commonly probe for, even in an initialiser that may fail.
         /// Only an uncaught exception shows that it was needed.
         OPTIONAL_LIBRARY,
+
+        /// A tool of the JDK. Its lookup returns null, so the process fails with an error of its
+        /// own.
+        TOOL,
 
         /// A call that throws the refusal to its caller.
         CALL
@@ -72,7 +77,8 @@ public final class Limitations {
 
     /// A thread has not caught an exception.
     public void uncaught(Throwable thrown) {
-        report(causeOf(thrown), true);
+        var cause = causeOf(thrown);
+        report(cause == null ? recent(Kind.TOOL) : cause, true);
     }
 
     /// An exception has left a static initialiser, so the class is unusable.
@@ -92,10 +98,13 @@ public final class Limitations {
 
     /// The program exits by itself, with an error.
     void exitsWithError() {
-        var last = last(Kind.LIBRARY);
-        if (last != null && jvm.nanoTime() - last.time <= EXIT_WINDOW) {
-            report(last, true);
-        }
+        var library = recent(Kind.LIBRARY);
+        report(library == null ? recent(Kind.TOOL) : library, true);
+    }
+
+    private Refused recent(Kind kind) {
+        var last = last(kind);
+        return last != null && jvm.nanoTime() - last.time <= EXIT_WINDOW ? last : null;
     }
 
     private Refused last(Kind kind) {

@@ -19,6 +19,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
+import javax.tools.ToolProvider;
+
 /// A program that fails because Faultline refused something makes the run inconclusive, and the
 /// first line names the cause and the remedy. A program that does without it is judged as usual.
 class LimitationsTest {
@@ -58,6 +60,7 @@ class LimitationsTest {
                 case "installed" -> System.loadLibrary("absent");
                 case "function" -> Linker.nativeLinker().defaultLookup().findOrThrow("fork");
                 case "foreign" -> SymbolLookup.libraryLookup("libz.so.1", Arena.global());
+                case "compiler" -> ToolProvider.getSystemJavaCompiler().name();
                 case "command" -> new ProcessBuilder("ffmpeg").start();
                 case "unix" -> SocketChannel.open(StandardProtocolFamily.UNIX).close();
                 default -> load(feature);
@@ -91,7 +94,7 @@ class LimitationsTest {
         return LaunchedPrograms.run(
                 directory,
                 """
-                  app: { main: %s, classPath: [%s], arguments: [%s, %s], %s }
+                  app: { main: %s, classPath: %s, arguments: [%s, %s], %s }
                 expect: %s
                 """
                         .formatted(
@@ -137,6 +140,7 @@ class LimitationsTest {
         "installed, 'needs the JNI library absent, which is not in java.library.path'",
         "function, the C function fork is not simulated",
         "foreign, cannot open libz.so.1 in virtual time",
+        "compiler, needs the JDK",
         "command, which its simulated host does not have; give its result in",
         "unix, opens a Unix domain socket"
     })

@@ -1,0 +1,18 @@
+package io.faultline.jdk;
+
+/// A simulated host has no Java compiler, like a JRE. The JDK's compiler would share its static
+/// state with other processes and earlier runs.
+public final class SystemCompiler {
+
+    private SystemCompiler() {}
+
+    @InPlaceOf(type = "javax.tools.ToolProvider", in = InPlaceOf.PROGRAMS)
+    public static Object getSystemJavaCompiler() {
+        Limitations.refuse(
+                Limitations.Kind.TOOL,
+                "needs the JDK's compiler, which its simulated host does not have; compile that"
+                        + " code ahead of time, or use a compiler library such as ECJ or Janino",
+                new UnsupportedOperationException());
+        return null;
+    }
+}
