@@ -216,8 +216,8 @@ class ProgramsTest {
                         + "programs: { zk1: { main: SERVER, libraries: [zookeeper] }, b: { like:"
                         + " zk1 } }",
                 "programs.yaml:5:"
-                        + (39 + Talker.class.getName().length() + 1)
-                        + ": a library must be group:artifact:version, as in"
+                        + (39 + Talker.class.getName().length() + 2)
+                        + ": libraries[0]: a library must be group:artifact:version, as in"
                         + " org.apache.zookeeper:zookeeper:3.9.6; got 'zookeeper'");
     }
 
