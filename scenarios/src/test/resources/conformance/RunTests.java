@@ -8,6 +8,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -19,8 +20,10 @@ public final class RunTests implements TestExecutionListener {
 
     public static void main(String[] classes) throws Exception {
         copyResources();
-        System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-        System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+        var discarded =
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        System.setOut(discarded);
+        System.setErr(discarded);
         var launcher = LauncherFactory.create();
         for (var name : classes) {
             print("CLASS", name, "");
@@ -43,9 +46,13 @@ public final class RunTests implements TestExecutionListener {
         var root =
                 Path.of(RunTests.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Files.createDirectories(Path.of("target"));
+        for (var name : new String[] {"pom.xml", "LICENSE.txt", "NOTICE.txt"}) {
+            Files.writeString(Path.of(name), name + " stands for the file of the project\n");
+        }
         try (var files = Files.walk(root)) {
             for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
-                if (!file.toString().endsWith(".class")) {
+                var top = root.relativize(file).getName(0).toString();
+                if (!file.toString().endsWith(".class") || !top.matches("com|io|org")) {
                     copy(file, Path.of("src/test/resources").resolve(root.relativize(file)));
                 }
             }

@@ -32,7 +32,6 @@ enum Jvm {
                             "-Duser.language=en",
                             "-Duser.country=US",
                             "-Duser.timezone=UTC",
-                            "-Djava.awt.headless=true",
                             "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")),
                             "-Djdk.net.hosts.file=" + hosts,
                             "-cp",
@@ -72,10 +71,13 @@ enum Jvm {
                                 classPath: %s
                                 jvmOptions: %s
                                 arguments: %s
-                            phases: { chaos: %dm }
+                            phases: { chaos: 4h }
                             expect: { observed: [{ program-exited: { code: 0 } }] }
                             """
-                                    .formatted(suite.classPath(), OPTIONS, classes, MINUTES));
+                                    .formatted(
+                                            PreparedSuite.join(suite.classPath()),
+                                            OPTIONS,
+                                            classes));
             var run = Run.of(new ScenarioParser().parse(file), "", "");
             return new Output(
                     run.failure()

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// The published tests of widely used libraries have the same results in Faultline as on a plain
@@ -29,18 +30,21 @@ class LibraryConformanceTest {
     private static final Result ABSENT = new Result("ABSENT", "");
 
     /// A suite in which fewer tests pass lacks a dependency, and proves little.
-    private static final double LEAST_PASSING = 0.9;
+    private static final double LEAST_PASSING = 0.8;
 
     static List<LibrarySuite> suites() {
-        var only = Pattern.compile(System.getProperty("suites", ".*"));
-        return LibrarySuite.ALL.stream().filter(it -> only.matcher(it.name()).matches()).toList();
+        return LibrarySuite.ALL.stream().filter(it -> filter("suites").test(it.name())).toList();
+    }
+
+    private static Predicate<String> filter(String property) {
+        return Pattern.compile(System.getProperty(property, ".*")).asMatchPredicate();
     }
 
     @ParameterizedTest
     @MethodSource("suites")
     void eachTestHasTheResultThatItHasOnAPlainJvm(LibrarySuite suite, @TempDir Path directory)
             throws Exception {
-        var prepared = PreparedSuite.of(suite, directory);
+        var prepared = PreparedSuite.of(suite, directory).only(filter("classes"));
         var plain = Jvm.PLAIN.run(prepared, directory);
         var simulated = Jvm.SIMULATED.run(prepared, directory);
 

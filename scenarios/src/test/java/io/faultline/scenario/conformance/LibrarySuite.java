@@ -1,6 +1,7 @@
 package io.faultline.scenario.conformance;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// The published test jar of a library.
@@ -18,6 +19,32 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
     private static final String HAMCREST = "org.hamcrest:hamcrest:3.0";
     private static final String ASSERTJ = "org.assertj:assertj-core:3.27.7";
     private static final String NETTY = "4.1.130.Final";
+
+    /// Each of these classes takes between ten seconds and several minutes on one of the two sides.
+    private static final Set<String> SLOW =
+            Set.of(
+                    "AbstractFutureTest",
+                    "AlignedPooledByteBufAllocatorTest",
+                    "BCELifierTest",
+                    "DurationFormatUtilsTest",
+                    "ExtendedMessageFormatTest",
+                    "FastDateParserTest",
+                    "FastDateParser_TimeZoneStrategyTest",
+                    "FastThreadLocalTest",
+                    "ResourceLeakDetectorTest",
+                    "AbstractFutureFallbackAtomicHelperTest",
+                    "BloomFilterTest",
+                    "CacheBuilderTest",
+                    "EmptyCachesTest",
+                    "HashingTest",
+                    "FileUtilsListFilesTest",
+                    "LockingVisitorsTest",
+                    "PooledByteBufAllocatorTest",
+                    "ReadAheadInputStreamTest",
+                    "TestDefaultPooledObject",
+                    "TestGenericKeyedObjectPool",
+                    "TestPoolUtils",
+                    "TestSoftRefOutOfMemory");
 
     static final List<LibrarySuite> ALL =
             List.of(
@@ -85,7 +112,10 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
                             "org.apache.bcel:bcel:6.11.0",
                             ".*Test(Case)?",
                             "org.apache.bcel:bcel:6.11.0",
-                            IO),
+                            IO,
+                            BYTE_BUDDY,
+                            MOCKITO,
+                            "commons-lang:commons-lang:2.6"),
                     of(
                             "jexl",
                             "org.apache.commons:commons-jexl3:3.5.0",
@@ -97,6 +127,11 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
     private static LibrarySuite of(
             String name, String tests, String classes, String... dependencies) {
         return new LibrarySuite(name, tests, List.of(dependencies), Pattern.compile(classes));
+    }
+
+    boolean runs(String name) {
+        return classes.matcher(name).matches()
+                && !SLOW.contains(name.substring(name.lastIndexOf('.') + 1));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,8 +48,11 @@ record PreparedSuite(List<Path> classPath, List<String> classes) {
                                 tests.toString(),
                                 "src/test/resources/conformance/RunTests.java");
         assertThat(code).as(errors::toString).isZero();
-        return new PreparedSuite(
-                classPath, classes.stream().filter(suite.classes().asMatchPredicate()).toList());
+        return new PreparedSuite(classPath, classes.stream().filter(suite::runs).toList());
+    }
+
+    PreparedSuite only(Predicate<String> names) {
+        return new PreparedSuite(classPath, classes.stream().filter(names).toList());
     }
 
     static String join(List<Path> classPath) {
