@@ -13,10 +13,10 @@ final class UnlistedLibrary extends RuntimeException {
     /// The file name without `lib`, the version, and the random part of a temporary file.
     private static final Pattern STEM = Pattern.compile("(?:lib)?([A-Za-z_]+).*");
 
-    /// A library that imports one of these almost certainly calls it. Others, such as `abort`, are
-    /// for errors only.
+    /// A library that imports one of these almost certainly calls it. Others, such as `fopen`, are
+    /// often for diagnostics only.
     private static final List<String> OBSTACLES =
-            List.of("pthread_create", "socket", "epoll_wait", "fork", "fopen");
+            List.of("pthread_create", "socket", "epoll_wait", "fork");
 
     /// Null if the library is likely to work once it is listed.
     private final String obstacle;
