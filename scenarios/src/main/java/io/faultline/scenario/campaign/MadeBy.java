@@ -18,7 +18,8 @@ public record MadeBy(List<String> versions) {
                             + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
 
     /// Releases that name their commit. What they stored can be resumed and merged.
-    private static final List<String> RELEASES = List.of("0.1.0-SNAPSHOT+16ee1b4205b0");
+    private static final List<String> RELEASES =
+            List.of("0.1.0-SNAPSHOT+16ee1b4205b0", "0.1.0-SNAPSHOT+53b80d33de2c");
 
     private static final String AND = ", ";
 

@@ -28,8 +28,8 @@ final class OtherVersions {
         check(folder, there, false);
     }
 
-    /// The runs of a release are accepted, unless they are of programs: releases did not record
-    /// which build of those they ran.
+    /// The runs of a release are accepted, unless they are of programs: their simulated host has
+    /// changed, and early releases did not record which build they ran.
     void check(Path folder, MadeBy there, boolean hasPrograms) {
         if (there.isAll(Version.text())) {
             return;

@@ -53,6 +53,7 @@ class MadeByTest {
     void releasesAreToldFromOtherCommits() {
         assertThat(MadeBy.read("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
                 .isTrue();
+        assertThat(MadeBy.read("0.1.0-SNAPSHOT+53b80d33de2c").areReleases()).isTrue();
         assertThat(
                         MadeBy.read("0.1.0-SNAPSHOT+16ee1b4205b0, 0.1.0-SNAPSHOT+0123456789ab")
                                 .areReleases())
