@@ -18,7 +18,7 @@ class BuildInputsTest {
             """
             <parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version>
               <relativePath>../parent</relativePath></parent>
-            <properties><shared>${project.basedir}/../shared</shared></properties>
+            <properties><shared>${project.basedir}/../common</shared></properties>
             <build>
               <filters><filter>.config/${stage}.properties</filter><filter>values.txt</filter></filters>
               <resources>
@@ -105,7 +105,7 @@ class BuildInputsTest {
         watches(
                 "values.txt",
                 ".config/live.properties",
-                "../shared/resources/a.sql",
+                "../common/resources/a.sql",
                 "../extra/b.sql",
                 "../NOTICE",
                 "../switch");

@@ -23,14 +23,14 @@ class StaleBuildTest {
         project = new ProjectFiles(temporary);
         project.write("src/main/java/Old.java", "class Old {}");
         project.write("src/main/resources/mode", "${mode}");
-        project.write("../shared/old.sql", "old");
+        project.write("../common/old.sql", "old");
     }
 
     private void renameEverything() throws IOException {
         project.delete("src/main/java/Old.java");
         project.write("src/main/java/New.java", "class New {}");
-        project.delete("../shared/old.sql");
-        project.write("../shared/new.sql", "new");
+        project.delete("../common/old.sql");
+        project.write("../common/new.sql", "new");
         assertThat(project.module().outputs().stream().flatMap(it -> ClassPath.files(it).stream()))
                 .map(file -> file.getFileName().toString())
                 .containsExactlyInAnyOrder("New.class", "new.sql", "mode");
@@ -53,7 +53,7 @@ class StaleBuildTest {
                         <properties>
                           <maven.compiler.source>17</maven.compiler.source>
                           <maven.compiler.target>17</maven.compiler.target>
-                          <shared>${project.basedir}/../shared</shared>
+                          <shared>${project.basedir}/../common</shared>
                         </properties>
                         <build>
                           <directory>bin</directory>
@@ -99,7 +99,7 @@ class StaleBuildTest {
                 """
                 plugins { id 'java' }
                 dependencies { implementation 'example:lib' }
-                sourceSets.main.resources.srcDir new File(projectDir.parentFile, 'shared')
+                sourceSets.main.resources.srcDir new File(projectDir.parentFile, 'common')
                 def spec = new File(projectDir.parentFile, 'specs/mode')
                 processResources {
                     inputs.file spec
