@@ -1,0 +1,10 @@
+apiVersion: faultline/v2
+name: server-stays-down
+programs:
+  server:
+    main: io.faultline.scenario.ScriptedProgram
+    arguments:
+      - "sleep 9000"
+phases: { chaos: 2s, quiet: 1s }
+faults: [{ at: 1s, kill: { nodes: [server] } }]
+expect: { eventually: [{ programs-up: { within: 500ms } }] }
