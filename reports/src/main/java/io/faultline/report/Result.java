@@ -12,6 +12,7 @@ import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.Impact;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Samples;
@@ -57,6 +58,7 @@ import java.util.stream.Stream;
 /// @param roles the roles of programs that the scenario defines
 /// @param diskLosses what each power failure discarded from the disk of a program
 /// @param dumps the thread dumps of programs that may hang
+/// @param clientHistory the calls of its clients
 public record Result(
         String scenario,
         long seed,
@@ -77,7 +79,8 @@ public record Result(
         Optional<Impact> impact,
         Optional<Roles> roles,
         List<DiskLoss> diskLosses,
-        HangDumps dumps) {
+        HangDumps dumps,
+        ClientHistory clientHistory) {
 
     /// A result that does not say what its faults cost.
     public Result(
@@ -117,7 +120,8 @@ public record Result(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                HangDumps.NONE);
+                HangDumps.NONE,
+                ClientHistory.of(trace));
     }
 
     public Result {
@@ -140,7 +144,14 @@ public record Result(
     Optional<ProgramRun> programs() {
         return trace.has(ProgramStarted.class) && !hasPartitions()
                 ? Optional.of(
-                        new ProgramRun(trace, outcome.clock(), partings, roles, diskLosses, dumps))
+                        new ProgramRun(
+                                trace,
+                                clientHistory,
+                                outcome.clock(),
+                                partings,
+                                roles,
+                                diskLosses,
+                                dumps))
                 : Optional.empty();
     }
 

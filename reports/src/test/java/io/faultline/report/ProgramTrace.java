@@ -14,6 +14,7 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Durability;
 import io.faultline.report.invariant.history.Linearizability;
 import io.faultline.report.program.HangDumps;
@@ -124,8 +125,8 @@ final class ProgramTrace {
         var trace = entries.trace();
         var outcome =
                 check.equals("linearizable")
-                        ? Linearizability.check(trace)
-                        : Durability.check(trace);
+                        ? Linearizability.check(ClientHistory.of(trace))
+                        : Durability.check(ClientHistory.of(entries.trace()));
         outcome.anomalies().stream()
                 .findFirst()
                 .ifPresent(it -> violates(check, it.sentence(), OptionalInt.of(it.entry())));
@@ -154,7 +155,8 @@ final class ProgramTrace {
                 Optional.empty(),
                 roles,
                 losses,
-                dumps);
+                dumps,
+                ClientHistory.of(entries.trace()));
     }
 
     Path report(Path directory) throws IOException {

@@ -29,6 +29,7 @@ import io.faultline.report.invariant.Invariant;
 import io.faultline.report.invariant.Mandates;
 import io.faultline.report.invariant.OwnInvariant;
 import io.faultline.report.invariant.Rules;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Frame;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Measuring;
@@ -246,6 +247,7 @@ public record Judge(Scenario scenario, Set<Integer> without) {
             List<Finding> findings,
             Map<String, Measurement> measurements,
             List<String> failed,
+            ClientHistory clients,
             Optional<ProgressJudge> progress) {
         var judgements = new ArrayList<Judgement>();
         var expect = scenario.expect();
@@ -295,7 +297,8 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 scenario.programs().map(it -> it.assertions().judge(trace)).orElse(List.of());
         judgements.addAll(asserted);
         if (ranPrograms || scenario.programs().isPresent()) {
-            judgements.addAll(new ProgramJudge(scenario, trace).judge(isComplete(outcome)));
+            judgements.addAll(
+                    new ProgramJudge(scenario, trace).judge(clients, isComplete(outcome)));
         }
         progress.flatMap(it -> it.judge(isComplete(outcome))).ifPresent(judgements::add);
         judgements.addAll(

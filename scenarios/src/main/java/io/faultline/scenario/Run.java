@@ -173,7 +173,7 @@ public record Run(Result result, SimulationOutput remains) {
         var measurements = measuring.found();
         var impact = judge.impact(history);
         var findings = judge.diagnose(history, impact);
-        var progress = ProgressJudge.of(scenario, trace, outcome.clock());
+        var progress = ProgressJudge.of(scenario, trace, course.clientHistory(), outcome.clock());
         var judgements =
                 judge.judge(
                         trace,
@@ -183,6 +183,7 @@ public record Run(Result result, SimulationOutput remains) {
                         findings,
                         measurements,
                         remains.failed(),
+                        course.clientHistory(),
                         progress);
         remains.flood().ifPresent(exceeded -> Judge.explainEarlyEnd(judgements, exceeded));
         remains.memory()
@@ -211,7 +212,8 @@ public record Run(Result result, SimulationOutput remains) {
                         impact,
                         scenario.roles(),
                         remains.diskLosses(),
-                        remains.dumps());
+                        remains.dumps(),
+                        course.clientHistory());
         return new Run(result, remains);
     }
 

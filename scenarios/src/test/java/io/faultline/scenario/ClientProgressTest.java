@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 
 import io.faultline.client.Entries;
-import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.scenario.client.LoadProfile;
 import io.faultline.scenario.client.LoadProfile.Step;
 
@@ -188,7 +187,7 @@ class ClientProgressTest {
     /// The calls that begin between two times, in milliseconds from the start of chaos.
     private static long calls(Run run, long from, long to) {
         var result = run.result();
-        return ClientCall.in(result.trace()).stream()
+        return result.clientHistory().calls().stream()
                 .map(it -> result.trace().get(it.begin()).time())
                 .filter(it -> !it.isBefore(result.phases().chaos().plus(Duration.ofMillis(from))))
                 .filter(it -> it.isBefore(result.phases().chaos().plus(Duration.ofMillis(to))))

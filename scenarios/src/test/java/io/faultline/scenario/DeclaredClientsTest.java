@@ -170,7 +170,7 @@ class DeclaredClientsTest {
         assertThat(lines(run))
                 .anyMatch(line -> line.startsWith("retrying") && line.contains("timed out"));
         assertThat(
-                        ClientCall.in(run.result().trace()).stream()
+                        run.result().clientHistory().calls().stream()
                                 .filter(it -> it.operation().equals("add"))
                                 .map(ClientCall::written))
                 .doesNotHaveDuplicates();
@@ -280,7 +280,7 @@ class DeclaredClientsTest {
                         "",
                         "");
         var trace = run.result().trace();
-        assertThat(ClientCall.in(trace))
+        assertThat(run.result().clientHistory().calls())
                 .filteredOn(it -> it.operation().equals("add"))
                 .hasSizeGreaterThan(40)
                 .allMatch(it -> it.status() == ClientCall.Status.OK);

@@ -2,6 +2,7 @@ package io.faultline.report.course;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
+import io.faultline.report.invariant.history.ClientHistory;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ public final class Course {
     private int joined;
     private Trace.Entry last;
     private int read;
+    private ClientHistory clientHistory;
 
     /// @param turn who is told first
     /// @param ofAll whether it is also told what is set [Aside]
@@ -66,6 +68,15 @@ public final class Course {
     /// The trace of the run, as far as it has gone.
     public Trace trace() {
         return trace.get();
+    }
+
+    /// The calls of the run's clients. All readers share them; they are read again only if the run
+    /// has continued.
+    public ClientHistory clientHistory() {
+        if (clientHistory == null || clientHistory.entries() != trace().size()) {
+            clientHistory = ClientHistory.of(trace());
+        }
+        return clientHistory;
     }
 
     /// Whether there may be observations of a kind.

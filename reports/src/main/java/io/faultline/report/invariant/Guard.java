@@ -1,15 +1,12 @@
 package io.faultline.report.invariant;
 
-import io.faultline.kernel.Trace;
 import io.faultline.report.course.Course;
 import io.faultline.report.invariant.history.HistoryCheck;
-import io.faultline.report.invariant.history.Outcome;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Harm;
 
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /// How breaches of an invariant are found, and what they mean.
 ///
@@ -50,15 +47,15 @@ record Guard(
 
     /// A check of client histories, which applies only if a scenario names it.
     static Guard clients(HistoryCheck check) {
-        return promise(Harm.DATA, history(check::check)).ofTruth().ifNamed();
+        return promise(Harm.DATA, history(check)).ofTruth().ifNamed();
     }
 
     /// Applies a check of client histories once the whole run has been read.
-    private static Watcher history(Function<Trace, Outcome> check) {
+    private static Watcher history(HistoryCheck check) {
         return (course, _, breaches) ->
                 breaches.inWhole(() -> {
                     var trace = course.trace();
-                    var outcome = check.apply(trace);
+                    var outcome = check.check(course.clientHistory());
                     breaches.orElse(
                             outcome.isConclusive() ? Answer.HELD : Answer.INCONCLUSIVE,
                             outcome.finding());

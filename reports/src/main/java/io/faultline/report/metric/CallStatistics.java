@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Computes the metrics of client calls. All metrics of a run share one instance, so its history is
-/// read once, and again only if the run has continued.
+/// Computes the metrics of client calls. All metrics of a run share one instance, so its calls are
+/// timed once, and again only if the run has continued.
 final class CallStatistics {
 
     private List<TimedCall> calls = List.of();
@@ -18,7 +18,12 @@ final class CallStatistics {
         var trace = sieve.trace();
         if (entriesRead != trace.size()) {
             entriesRead = trace.size();
-            calls = TimedCall.in(trace, sieve.end(), sieve.isOver());
+            calls =
+                    TimedCall.in(
+                            sieve.course().clientHistory().calls(),
+                            trace,
+                            sieve.end(),
+                            sieve.isOver());
         }
         return calls.stream()
                 .filter(call -> sieve.is(Tag.NODE, call.client()))

@@ -37,8 +37,7 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
     ///
     /// @param now how far the run has got
     /// @param isOver whether it ends there; otherwise no duration exceeds its final value
-    static List<TimedCall> in(Trace trace, SimTime now, boolean isOver) {
-        var calls = ClientCall.in(trace);
+    static List<TimedCall> in(List<ClientCall> calls, Trace trace, SimTime now, boolean isOver) {
         var timer = new CallTimer(trace, now, isOver);
         calls.forEach(timer::add);
         return calls.stream().map(timer::timed).toList();

@@ -10,6 +10,7 @@ import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.program.Evidence.Fault;
 import io.faultline.report.program.Evidence.Line;
@@ -65,7 +66,7 @@ final class EvidenceSearch {
     private EvidenceSearch(ProgramRun run, Judgement check) {
         this.run = run;
         this.check = check;
-        anomaly = anomaly(check, run.trace());
+        anomaly = anomaly(check, run.history());
         witness =
                 anomaly.map(Anomaly::entry)
                         .or(() -> check.witness().stream().boxed().findFirst())
@@ -120,9 +121,9 @@ final class EvidenceSearch {
         };
     }
 
-    private static Optional<Anomaly> anomaly(Judgement check, Trace trace) {
+    private static Optional<Anomaly> anomaly(Judgement check, ClientHistory history) {
         return HistoryCheck.named(check.name().replace(BREAKS, ""))
-                .flatMap(it -> it.check(trace).anomalies().stream().findFirst());
+                .flatMap(it -> it.check(history).anomalies().stream().findFirst());
     }
 
     /// The thread dump for a check that a hang can fail.

@@ -29,7 +29,7 @@ final class LostWrites {
 
     /// The writes that an anomaly's read lacks, in order of acknowledgement.
     static List<ClientCall> in(Anomaly anomaly, ProgramRun run) {
-        var missing = Set.copyOf(Durability.lost(run.trace(), anomaly.entry()));
+        var missing = Set.copyOf(Durability.lost(run.history(), anomaly.entry()));
         return run.calls().stream()
                 .filter(call -> missing.contains(call.begin()))
                 .sorted(Comparator.comparing(run::end))

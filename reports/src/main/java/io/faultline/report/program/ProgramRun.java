@@ -7,6 +7,7 @@ import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.verdict.Verdict;
 
 import java.util.Collections;
@@ -26,17 +27,19 @@ public final class ProgramRun {
     private final HangDumps dumps;
     private final SortedSet<String> hosts = new TreeSet<>();
     private final List<InjectedFault> faults;
-    private List<ClientCall> calls;
+    private final ClientHistory history;
 
     /// @param cuts how the network was cut
     public ProgramRun(
             Trace trace,
+            ClientHistory history,
             SimTime end,
             List<Parting> cuts,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
             HangDumps dumps) {
         this.trace = trace;
+        this.history = history;
         this.end = end;
         this.cuts = List.copyOf(cuts);
 
@@ -84,11 +87,12 @@ public final class ProgramRun {
         return faults;
     }
 
+    ClientHistory history() {
+        return history;
+    }
+
     List<ClientCall> calls() {
-        if (calls == null) {
-            calls = ClientCall.in(trace);
-        }
-        return calls;
+        return history.calls();
     }
 
     SimTime time(int entry) {

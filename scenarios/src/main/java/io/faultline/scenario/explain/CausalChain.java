@@ -120,6 +120,16 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     /// @param silence says why partitions were not heard; without it that is not known of those
     ///   that are up
     static CausalChain to(int index, Trace run, Duration patience, Optional<Silence> silence) {
+        return to(index, Optional.empty(), run, patience, silence);
+    }
+
+    /// @param known the direct cause of the observation, if the trace does not record it
+    static CausalChain to(
+            int index,
+            Optional<Reason> known,
+            Trace run,
+            Duration patience,
+            Optional<Silence> silence) {
         var trace = Authority.behind(run.get(index), run);
         var steps = new ArrayList<Step>();
         var entry = Optional.of(trace.get(index));
@@ -127,7 +137,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         while (entry.isPresent()) {
             var effect = entry.get();
             var from =
-                    (steps.isEmpty() ? ProgramCauses.of(effect, trace) : Optional.<Reason>empty())
+                    known.filter(_ -> steps.isEmpty())
                             .orElseGet(() -> before(effect, trace, patience, silence));
             if (steps.isEmpty() || isWorthASentence(effect)) {
                 steps.add(new Step(effect, from.link(), from.why()));

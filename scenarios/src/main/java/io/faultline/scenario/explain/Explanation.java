@@ -47,7 +47,10 @@ public record Explanation(
 
     private static CausalChain chain(int index, Scenario scenario, Original original) {
         var terms = Silence.Terms.of(scenario);
-        var chain = CausalChain.to(index, original.trace(), terms.patience(), Optional.empty());
+        var trace = original.trace();
+        var loss =
+                ProgramCauses.of(trace.get(index), trace, original.run().result().clientHistory());
+        var chain = CausalChain.to(index, loss, trace, terms.patience(), Optional.empty());
         if (!chain.isDoubtful()) {
             return chain;
         }

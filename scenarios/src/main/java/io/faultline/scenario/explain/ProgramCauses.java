@@ -5,6 +5,7 @@ import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Narration;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Durability;
 import io.faultline.scenario.explain.CausalChain.Link;
 import io.faultline.scenario.explain.Silence.Reason;
@@ -21,11 +22,11 @@ final class ProgramCauses {
     private ProgramCauses() {}
 
     /// A look that lacks what was acknowledged comes of the first fault in between.
-    static Optional<Reason> of(Trace.Entry effect, Trace trace) {
+    static Optional<Reason> of(Trace.Entry effect, Trace trace, ClientHistory history) {
         if (!(effect.what() instanceof Printed)) {
             return Optional.empty();
         }
-        var lost = Durability.firstLost(trace, effect.index());
+        var lost = Durability.firstLost(history, effect.index());
         for (int i = lost.orElse(effect.index()); i < effect.index(); i++) {
             if (trace.get(i).what() instanceof FaultInjected) {
                 var why =

@@ -7,6 +7,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -26,15 +27,15 @@ import java.util.stream.Collectors;
 final class ClientJudge {
 
     private final Clients clients;
-    private final Trace trace;
+    private final ClientHistory history;
 
     // Both are looked up, never iterated.
     private final Map<String, Map<StatusLine, Trace.Entry>> lastLines = new HashMap<>();
     private final Map<String, Trace.Entry> exits = new HashMap<>();
 
-    ClientJudge(Clients clients, Trace trace) {
+    ClientJudge(Clients clients, Trace trace, ClientHistory history) {
         this.clients = clients;
-        this.trace = trace;
+        this.history = history;
         clients.names().forEach(name -> lastLines.put(name, new EnumMap<>(StatusLine.class)));
         for (var entry : trace.only(Printed.class, ProgramStarted.class, ProgramExited.class)) {
             switch (entry.what()) {
@@ -80,7 +81,7 @@ final class ClientJudge {
     /// The write that proves a service ready must not be all that the checks have seen.
     private Optional<Judgement> withoutLoad() {
         var loaded =
-                ClientCall.in(trace).stream()
+                history.calls().stream()
                         .filter(call -> call.status() == ClientCall.Status.OK)
                         .filter(call -> call.mutates() && isAfterWarmup(call))
                         .map(ClientCall::client)

@@ -5,6 +5,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.Found;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -27,7 +28,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
     /// The results of the checks that do not hold.
     ///
     /// @param isComplete whether the run reached its end
-    public List<Judgement> judge(boolean isComplete) {
+    public List<Judgement> judge(ClientHistory history, boolean isComplete) {
         var judgements = new ArrayList<Judgement>();
         Stream.of(Occurrence.ASSERTION_FAILED, Occurrence.THREAD_DEADLOCK)
                 .filter(occurrence -> !isNamed(occurrence))
@@ -39,7 +40,8 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                 .map(StuckThread::judgement)
                 .ifPresent(judgements::add);
         scenario.clients()
-                .ifPresent(it -> judgements.addAll(new ClientJudge(it, trace).judge(isComplete)));
+                .ifPresent(it ->
+                        judgements.addAll(new ClientJudge(it, trace, history).judge(isComplete)));
         NativeCodeNote.of(trace).ifPresent(judgements::add);
         if (isComplete) {
             scenario.programs().ifPresent(programs -> judgements.addAll(unstarted(programs)));

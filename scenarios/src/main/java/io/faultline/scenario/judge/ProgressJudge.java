@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.Found;
 import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -58,7 +59,7 @@ public final class ProgressJudge {
     private final DefaultProgressBound byDefault;
     private final List<ClientStall> stalls = new ArrayList<>();
 
-    private ProgressJudge(Scenario scenario, Trace trace, long end) {
+    private ProgressJudge(Scenario scenario, Trace trace, ClientHistory history, long end) {
         this.scenario = scenario;
         this.trace = trace;
         this.end = end;
@@ -66,7 +67,7 @@ public final class ProgressJudge {
                 scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
         base = configured.orElse(DefaultProgressBound.BASE);
         declared = scenario.clients().map(Clients::names).orElse(Set.of());
-        var all = ClientCall.in(trace);
+        var all = history.calls();
         var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
         disruptions = new Disruptions(scenario.programs().orElseThrow(), clients, trace, end);
         periods = disruptions.faultFree();
@@ -95,12 +96,13 @@ public final class ProgressJudge {
 
     /// The check of a run that ended at a given time; empty if it is off, or if there are no
     /// programs or one failed to start.
-    public static Optional<ProgressJudge> of(Scenario scenario, Trace trace, SimTime end) {
+    public static Optional<ProgressJudge> of(
+            Scenario scenario, Trace trace, ClientHistory history, SimTime end) {
         var expect = scenario.expect();
         return scenario.programs()
                 .filter(_ -> !expect.progress().equals(Optional.of(OptionalLimit.OFF)))
                 .filter(_ -> FalseStart.in(trace, expect.observed()).isEmpty())
-                .map(_ -> new ProgressJudge(scenario, trace, end.nanos()));
+                .map(_ -> new ProgressJudge(scenario, trace, history, end.nanos()));
     }
 
     /// The result; empty if the default check could not decide.

@@ -8,6 +8,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.invariant.history.ClientHistory;
 
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,9 @@ class ProgramCausesTest {
         add(told, 3, "faults", CRASH);
         add(told, 4, "reader", print("call 1: list entries server"));
         add(told, 5, "reader", print("call 1 returned " + found));
-        return CausalChain.to(4, told.trace(), Duration.ofSeconds(1), Optional.empty());
+        var trace = told.trace();
+        var loss = ProgramCauses.of(trace.get(4), trace, ClientHistory.of(trace));
+        return CausalChain.to(4, loss, trace, Duration.ofSeconds(1), Optional.empty());
     }
 
     private static Printed print(String line) {

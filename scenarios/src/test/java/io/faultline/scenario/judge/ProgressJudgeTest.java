@@ -17,6 +17,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.TraceBuilder;
+import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
@@ -129,7 +130,11 @@ class ProgressJudgeTest {
         }
 
         ProgressJudge check(Scenario scenario, int end) {
-            return ProgressJudge.of(scenario, trace(), SimTime.of(Duration.ofSeconds(end)))
+            return ProgressJudge.of(
+                            scenario,
+                            trace(),
+                            ClientHistory.of(trace()),
+                            SimTime.of(Duration.ofSeconds(end)))
                     .orElseThrow();
         }
 
@@ -658,7 +663,8 @@ class ProgressJudgeTest {
     @Test
     void theCheckCanBeTurnedOff() {
         var off = scenario("{ progress: off }");
-        assertThat(ProgressJudge.of(off, afterFault().trace(), SimTime.ZERO)).isEmpty();
+        var trace = afterFault().trace();
+        assertThat(ProgressJudge.of(off, trace, ClientHistory.of(trace), SimTime.ZERO)).isEmpty();
         assertThat(off.expect().isEmpty()).isTrue();
         assertThat(STRICT.expect().isEmpty()).isFalse();
         assertThat(parse(ScenarioWriter.write(off))).isEqualTo(off);

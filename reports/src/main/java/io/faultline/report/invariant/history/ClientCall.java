@@ -1,28 +1,10 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
-import io.faultline.model.history.Called;
 import io.faultline.model.history.Operation;
-import io.faultline.model.history.Refused;
-import io.faultline.model.history.Returned;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.report.invariant.history.CallLine.NoAnswer;
-import io.faultline.report.invariant.history.CallLine.Refusal;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// An operation as its client reported it, for display.
 public final class ClientCall {
@@ -43,86 +25,10 @@ public final class ClientCall {
     private final Status status;
     private final Optional<Integer> end;
 
-    private ClientCall(Call call, Status status, Optional<Integer> end) {
+    ClientCall(Call call, Status status, Optional<Integer> end) {
         this.call = call;
         this.status = status;
         this.end = end;
-    }
-
-    /// All calls of a run, in order of invocation.
-    public static List<ClientCall> in(Trace trace) {
-        var clients = new LinkedHashMap<String, Client>();
-        for (var entry :
-                trace.only(
-                        Called.class,
-                        Returned.class,
-                        Refused.class,
-                        Printed.class,
-                        NodeCrashed.class,
-                        ProgramExited.class)) {
-            var name = entry.what() instanceof NodeCrashed(var node) ? node.name() : entry.actor();
-            clients.computeIfAbsent(name, Client::new).read(entry);
-        }
-        var calls = new ArrayList<ClientCall>();
-        clients.values().forEach(client -> client.addTo(calls));
-        calls.sort(Comparator.comparingInt(ClientCall::begin));
-        return calls;
-    }
-
-    /// Adds to a [ClientLog] when the client stopped waiting, which the checks do not need.
-    private static final class Client {
-        private final ClientLog log;
-        private final NavigableSet<Integer> exits = new TreeSet<>();
-        private final Map<String, NavigableSet<Integer>> failures = new HashMap<>(); // by call id
-
-        Client(String name) {
-            log = new ClientLog(name);
-        }
-
-        void read(Trace.Entry entry) {
-            if (entry.what() instanceof NodeCrashed || entry.what() instanceof ProgramExited) {
-                log.end(entry.index());
-                exits.add(entry.index());
-                return;
-            }
-            log.read(entry);
-            failedCall(entry)
-                    .ifPresent(id ->
-                            failures.computeIfAbsent(id, _ -> new TreeSet<>()).add(entry.index()));
-        }
-
-        private static Optional<String> failedCall(Trace.Entry entry) {
-            return switch (entry.what()) {
-                case Refused(int id) -> Optional.of(Integer.toString(id));
-                case Printed(var line, _) ->
-                        CallLine.parse(line)
-                                .filter(it ->
-                                        it.content() instanceof NoAnswer
-                                                || it.content() instanceof Refusal)
-                                .map(CallLine::id);
-                default -> Optional.empty();
-            };
-        }
-
-        void addTo(List<ClientCall> calls) {
-            for (var call : log.calls(false)) {
-                calls.add(
-                        call.isOpen()
-                                ? new ClientCall(call, Status.NO_RESPONSE, failure(call))
-                                : new ClientCall(call, Status.OK, Optional.of(call.end())));
-            }
-            for (var call : log.calls(true)) {
-                calls.add(new ClientCall(call, Status.REFUSED, failure(call)));
-            }
-        }
-
-        private Optional<Integer> failure(Call call) {
-            return Stream.of(
-                            exits,
-                            failures.getOrDefault(call.id(), Collections.emptyNavigableSet()))
-                    .flatMap(entries -> Stream.ofNullable(entries.higher(call.begin())))
-                    .min(Comparator.naturalOrder());
-        }
     }
 
     public String client() {

@@ -13,11 +13,17 @@ import io.faultline.report.invariant.history.CallLine.Response;
 import io.faultline.report.invariant.history.CallLine.Unknown;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Pairs the invocations of one program or actor with their responses.
 final class ClientLog {
@@ -69,6 +75,10 @@ final class ClientLog {
     private final Set<String> styles = new HashSet<>(); // looked up, never iterated
     private int starts = 1;
 
+    // The trace indices at which the client stopped waiting for all calls, or for those with an id.
+    private final NavigableSet<Integer> exits = new TreeSet<>();
+    private final Map<String, NavigableSet<Integer>> failures = new HashMap<>(); // never iterated
+
     ClientLog(String name) {
         this.name = name;
     }
@@ -91,6 +101,9 @@ final class ClientLog {
     }
 
     private void read(Trace.Entry entry, CallLine line) {
+        if (line.content() instanceof NoAnswer || line.content() instanceof Refusal) {
+            failures.computeIfAbsent(line.id(), _ -> new TreeSet<>()).add(entry.index());
+        }
         switch (line.content()) {
             case Invocation invocation -> invoke(entry, line.id(), invocation);
             case Response _, Refusal _ -> respond(entry, line);
@@ -110,6 +123,7 @@ final class ClientLog {
     void end(int entry) {
         waiting.values().forEach(open -> open.isAbandoned = true);
         releases.add(new Call(name, "", Operation.RELEASE, "", holder(), entry, Call.NEVER, ""));
+        exits.add(entry);
         starts++;
     }
 
@@ -214,6 +228,24 @@ final class ClientLog {
     /// The calls that were refused, or those that were not.
     List<Call> calls(boolean refused) {
         return attempts.stream().filter(it -> it.isRefused == refused).map(it -> it.call).toList();
+    }
+
+    /// All calls, each with the point at which the client stopped waiting for it.
+    Stream<ClientCall> reported() {
+        return attempts.stream().map(this::reported);
+    }
+
+    private ClientCall reported(Attempt attempt) {
+        var call = attempt.call;
+        if (!attempt.isRefused && !call.isOpen()) {
+            return new ClientCall(call, ClientCall.Status.OK, Optional.of(call.end()));
+        }
+        return new ClientCall(
+                call,
+                attempt.isRefused ? ClientCall.Status.REFUSED : ClientCall.Status.NO_RESPONSE,
+                Stream.of(exits, failures.getOrDefault(call.id(), Collections.emptyNavigableSet()))
+                        .flatMap(entries -> Stream.ofNullable(entries.higher(call.begin())))
+                        .min(Comparator.naturalOrder()));
     }
 
     /// One open release, of no lock in particular, for each time that the client ended.

@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.report.text.Quantity;
 
@@ -21,17 +20,17 @@ import java.util.stream.Stream;
 /// reads is no violation.
 final class CopyConvergence {
 
-    private final CallLog log;
+    private final ClientHistory log;
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
     private final List<String> agreed = new ArrayList<>();
 
-    private CopyConvergence(CallLog log) {
+    private CopyConvergence(ClientHistory log) {
         this.log = log;
     }
 
-    static Outcome check(Trace trace) {
-        var check = new CopyConvergence(CallLog.of(trace));
+    static Outcome check(ClientHistory log) {
+        var check = new CopyConvergence(log);
         check.log.histories(History.Type.SET).forEach(check::set);
         if (check.agreed.isEmpty()) {
             check.gaps.add(

@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.report.text.Quantity;
 
@@ -17,28 +16,26 @@ import java.util.stream.Stream;
 /// from the last read of each server, so a replica may lag before.
 final class Delivery {
 
-    private final Trace trace;
-    private final CallLog log;
+    private final ClientHistory log;
     private final List<History> collections;
 
-    private Delivery(Trace trace) {
-        this.trace = trace;
-        log = CallLog.of(trace);
+    private Delivery(ClientHistory log) {
+        this.log = log;
         collections = new ArrayList<>(log.collections());
         log.histories(History.Type.DATABASE)
                 .forEach(it -> collections.addAll(Transaction.lists(it)));
     }
 
-    static Outcome atLeastOnce(Trace trace) {
-        return new Delivery(trace).losses("lost");
+    static Outcome atLeastOnce(ClientHistory log) {
+        return new Delivery(log).losses("lost");
     }
 
-    static Outcome atMostOnce(Trace trace) {
-        return new Delivery(trace).duplicates();
+    static Outcome atMostOnce(ClientHistory log) {
+        return new Delivery(log).duplicates();
     }
 
-    static Outcome exactlyOnce(Trace trace) {
-        var delivery = new Delivery(trace);
+    static Outcome exactlyOnce(ClientHistory log) {
+        var delivery = new Delivery(log);
         var losses = delivery.losses("lost or duplicated");
         var duplicates = delivery.duplicates();
         var reported = losses.isConclusive() && !duplicates.isConclusive() ? duplicates : losses;
@@ -58,7 +55,7 @@ final class Delivery {
         long late = 0;
         for (var history : written) {
             var inventory = new Inventory(withLastReads(history));
-            inventory.losses().forEach(loss -> anomalies.add(Durability.anomaly(loss, trace)));
+            inventory.losses().forEach(loss -> anomalies.add(Durability.anomaly(loss, log)));
             var lastRead = inventory.reads().stream().mapToInt(Call::begin).max();
             if (lastRead.isEmpty()) {
                 unread.add(history);

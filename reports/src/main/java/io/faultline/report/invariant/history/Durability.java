@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.Inventory.Loss;
 import io.faultline.report.text.Quantity;
@@ -17,15 +16,14 @@ public final class Durability {
     private Durability() {}
 
     /// Checks all sets and queues of a run.
-    public static Outcome check(Trace trace) {
-        var log = CallLog.of(trace);
+    public static Outcome check(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
         var written = new ArrayList<History>();
         var unread = new ArrayList<History>();
         int reads = 0;
         for (var history : log.collections()) {
             var inventory = new Inventory(history);
-            inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, trace)));
+            inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, log)));
             inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate)));
             int count = inventory.reads().size();
             reads += count;
@@ -52,8 +50,8 @@ public final class Durability {
     }
 
     /// The trace index of the first acknowledgement of the writes that a response lacks, if any.
-    public static OptionalInt firstLost(Trace trace, int response) {
-        return CallLog.of(trace).collections().stream()
+    public static OptionalInt firstLost(ClientHistory log, int response) {
+        return log.collections().stream()
                 .flatMap(history -> new Inventory(history).losses().stream())
                 .filter(loss -> loss.read().end() == response)
                 .mapToInt(loss -> loss.first().end())
@@ -61,8 +59,8 @@ public final class Durability {
     }
 
     /// The trace indices of the invocations of all acknowledged writes that a response lacks.
-    public static List<Integer> lost(Trace trace, int response) {
-        return CallLog.of(trace).collections().stream()
+    public static List<Integer> lost(ClientHistory log, int response) {
+        return log.collections().stream()
                 .flatMap(history -> new Inventory(history).lost(response).stream())
                 .map(Call::begin)
                 .toList();
@@ -76,9 +74,9 @@ public final class Durability {
                 place(read) + " has a duplicate: " + duplicate.describe());
     }
 
-    static Anomaly anomaly(Loss loss, Trace trace) {
-        var first = trace.get(loss.first().end()).time();
-        var last = trace.get(loss.last().end()).time();
+    static Anomaly anomaly(Loss loss, ClientHistory log) {
+        var first = log.time(loss.first().end());
+        var last = log.time(loss.last().end());
         return Anomaly.of(
                 loss.read(),
                 List.of(loss.first(), loss.last()),

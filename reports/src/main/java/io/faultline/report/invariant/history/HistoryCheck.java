@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 
 import java.util.Arrays;
@@ -22,9 +21,9 @@ public enum HistoryCheck {
     SNAPSHOT_ISOLATION(IsolationLevel.SNAPSHOT_ISOLATION::check),
     SERIALIZABLE(IsolationLevel.SERIALIZABLE::check);
 
-    private final Function<Trace, Outcome> checker;
+    private final Function<ClientHistory, Outcome> checker;
 
-    HistoryCheck(Function<Trace, Outcome> checker) {
+    HistoryCheck(Function<ClientHistory, Outcome> checker) {
         this.checker = checker;
     }
 
@@ -34,7 +33,7 @@ public enum HistoryCheck {
     }
 
     /// Checks all calls of a run.
-    public Outcome check(Trace trace) {
-        return checker.apply(trace);
+    public Outcome check(ClientHistory history) {
+        return checker.apply(history);
     }
 }

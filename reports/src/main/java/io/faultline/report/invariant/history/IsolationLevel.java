@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
@@ -14,8 +13,7 @@ enum IsolationLevel {
     SERIALIZABLE;
 
     /// Reports the first anomaly of each kind, and the cycle that the weakest level forbids.
-    Outcome check(Trace trace) {
-        var log = CallLog.of(trace);
+    Outcome check(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
         var gaps = new ArrayList<String>();
         long transactions = 0;

@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
@@ -15,8 +14,7 @@ public final class Linearizability {
     private Linearizability() {}
 
     /// Checks all objects of a run, and reports at most one anomaly for each.
-    public static Outcome check(Trace trace) {
-        var log = CallLog.of(trace);
+    public static Outcome check(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
         var undecided = new ArrayList<String>();
         var histories = log.histories().stream().filter(it -> it.type().hasModel()).toList();

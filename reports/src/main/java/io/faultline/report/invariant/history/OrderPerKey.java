@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.report.text.Quantity;
 
@@ -26,8 +25,7 @@ final class OrderPerKey {
 
     private OrderPerKey() {}
 
-    static Outcome check(Trace trace) {
-        var log = CallLog.of(trace);
+    static Outcome check(ClientHistory log) {
         var check = new OrderPerKey();
         for (var history : log.collections()) {
             var adds =

@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.report.text.Quantity;
 
@@ -22,8 +21,7 @@ final class ReadYourWrites {
 
     private ReadYourWrites() {}
 
-    static Outcome check(Trace trace) {
-        var log = CallLog.of(trace);
+    static Outcome check(ClientHistory log) {
         var check = new ReadYourWrites();
         log.histories(History.Type.REGISTER).forEach(check::register);
         for (var history : log.histories()) {

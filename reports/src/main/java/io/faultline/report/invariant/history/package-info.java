@@ -1,5 +1,5 @@
 /// Checks of client histories: the calls that clients report, and the responses that they get.
 ///
-/// [CallLog] reads the calls from a trace and splits them into one [History] per object.
+/// [ClientHistory] reads the calls from a trace and splits them into one [History] per object.
 /// [Linearizability] and [Durability] check these histories.
 package io.faultline.report.invariant.history;

@@ -45,7 +45,7 @@ class DurabilityTest {
                     add s a >; list s n1 >; call 1: list s n2              | violated
                     """)
     void acknowledgedItemsAreStoredOnce(String steps, String expected) {
-        assertThat(Transcript.verdict(Durability.check(Transcript.trace(steps))))
+        assertThat(Transcript.verdict(Durability.check(Transcript.history(steps))))
                 .startsWith(expected);
     }
 

@@ -15,7 +15,11 @@ class HistoryCheckTest {
     void aHistoryGetsItsVerdict(String checks, String steps, String expected) {
         var trace = Transcript.trace(steps);
         for (var name : checks.split(" ")) {
-            assertThat(Transcript.verdict(HistoryCheck.named(name).orElseThrow().check(trace)))
+            assertThat(
+                            Transcript.verdict(
+                                    HistoryCheck.named(name)
+                                            .orElseThrow()
+                                            .check(ClientHistory.of(trace))))
                     .as(name)
                     .startsWith(expected);
         }
@@ -24,7 +28,7 @@ class HistoryCheckTest {
     @ParameterizedTest
     @EnumSource
     void aCheckThatSawNothingIsInconclusive(HistoryCheck check) {
-        assertThat(Transcript.verdict(check.check(Transcript.trace("hello"))))
+        assertThat(Transcript.verdict(check.check(Transcript.history("hello"))))
                 .startsWith("inconclusive");
     }
 
@@ -34,7 +38,12 @@ class HistoryCheckTest {
                 Transcript.trace(
                         "transaction d append z 1 >; transaction d read x, append y 1 > [];"
                             + " transaction d read y, append x 1 > []; transaction d read z > [1]");
-        assertThat(HistoryCheck.SERIALIZABLE.check(trace).anomalies().getFirst().calls())
+        assertThat(
+                        HistoryCheck.SERIALIZABLE
+                                .check(ClientHistory.of(trace))
+                                .anomalies()
+                                .getFirst()
+                                .calls())
                 .map(entry -> trace.get(entry).what().toString())
                 .containsExactlyInAnyOrder(
                         "call 102: transaction d read x, append y 1",

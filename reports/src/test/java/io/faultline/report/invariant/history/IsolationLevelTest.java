@@ -27,7 +27,7 @@ class IsolationLevelTest {
         for (int seed = 1; seed <= 5; seed++) {
             var trace = Transcript.trace(new Database(actual, new Random(seed)).run());
             for (var level : IsolationLevel.values()) {
-                assertThat(Transcript.verdict(level.check(trace)))
+                assertThat(Transcript.verdict(level.check(ClientHistory.of(trace))))
                         .as("%s with seed %s", level, seed)
                         .startsWith(level.compareTo(actual) <= 0 ? "held" : "violated");
             }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LinearizabilityTest {
 
     private static String verdict(String steps) {
-        return Transcript.verdict(Linearizability.check(Transcript.trace(steps)));
+        return Transcript.verdict(Linearizability.check(Transcript.history(steps)));
     }
 
     @ParameterizedTest
@@ -218,6 +218,7 @@ class LinearizabilityTest {
                         .at(2, new Called(2, "x", Operation.WRITE, "b"))
                         .at(3, new Called(1, "x", Operation.READ), new Returned(1, "b"))
                         .at(4, new Called(2, "x", Operation.WRITE, "c"), new Refused(2));
-        assertThat(Transcript.verdict(Linearizability.check(trace.build()))).startsWith("held");
+        assertThat(Transcript.verdict(Linearizability.check(ClientHistory.of(trace.build()))))
+                .startsWith("held");
     }
 }

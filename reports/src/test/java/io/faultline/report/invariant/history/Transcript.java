@@ -37,6 +37,10 @@ final class Transcript {
         return trace.build();
     }
 
+    static ClientHistory history(String steps) {
+        return ClientHistory.of(trace(steps));
+    }
+
     /// The verdict, a colon and the sentence.
     static String verdict(Outcome outcome) {
         if (!outcome.anomalies().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.faultline.report.invariant.history;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.Called;
 import io.faultline.model.history.Operation;
@@ -22,26 +23,47 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All calls of a run.
-///
-/// @param histories one for each object, in order of first use
-/// @param refused the calls that certainly had no effect, which no history contains
-/// @param unread the call lines that were not understood, in trace order
-/// @param crashes the trace index of each host's last crash
-record CallLog(
-        List<History> histories,
-        List<Call> refused,
-        List<UnreadLine> unread,
-        Map<String, Integer> crashes) {
+/// The calls of a run's clients. It is built once for each run, and every check, metric and witness
+/// reads it.
+public final class ClientHistory {
 
     private static final Comparator<Call> BY_BEGIN = Comparator.comparingInt(Call::begin);
 
     /// Objects of different types may share a name.
     private record Key(String object, History.Type type) {}
 
-    static CallLog of(Trace trace) {
+    private final Trace trace;
+    private final int entries;
+    private final List<History> histories;
+    private final List<Call> refused;
+    private final List<ClientCall> calls;
+    private final List<UnreadLine> unread = new ArrayList<>();
+
+    /// The trace index of each host's last crash; looked up, never iterated.
+    private final Map<String, Integer> crashes = new HashMap<>();
+
+    private ClientHistory(Trace trace) {
+        this.trace = trace;
+        entries = trace.size();
+        var logs = read();
+        logs.forEach(log -> unread.addAll(log.unread()));
+        histories = histories(logs, trace, unread);
+        unread.sort(Comparator.comparingInt(UnreadLine::entry));
+        refused = merge(logs, log -> log.calls(true));
+        calls =
+                logs.stream()
+                        .flatMap(ClientLog::reported)
+                        .sorted(Comparator.comparingInt(ClientCall::begin))
+                        .toList();
+    }
+
+    /// Reads the calls that a trace has so far.
+    public static ClientHistory of(Trace trace) {
+        return new ClientHistory(trace);
+    }
+
+    private Collection<ClientLog> read() {
         var clients = new LinkedHashMap<String, ClientLog>();
-        var crashes = new HashMap<String, Integer>(); // looked up, never iterated
         for (var entry :
                 trace.only(
                         Called.class,
@@ -60,12 +82,31 @@ record CallLog(
                 default -> clients.computeIfAbsent(entry.actor(), ClientLog::new).read(entry);
             }
         }
-        var logs = clients.values();
-        var unread = new ArrayList<UnreadLine>();
-        logs.forEach(log -> unread.addAll(log.unread()));
-        var histories = histories(logs, trace, unread);
-        unread.sort(Comparator.comparingInt(UnreadLine::entry));
-        return new CallLog(histories, merge(logs, log -> log.calls(true)), unread, crashes);
+        return clients.values();
+    }
+
+    /// The number of trace entries that it was built from.
+    public int entries() {
+        return entries;
+    }
+
+    /// All calls as their clients reported them, in order of invocation.
+    public List<ClientCall> calls() {
+        return calls;
+    }
+
+    SimTime time(int entry) {
+        return trace.get(entry).time();
+    }
+
+    /// The calls that certainly had no effect, which no object's history contains.
+    List<Call> refused() {
+        return refused;
+    }
+
+    /// One for each object, in order of first use.
+    List<History> histories() {
+        return histories;
     }
 
     private static List<Call> merge(
