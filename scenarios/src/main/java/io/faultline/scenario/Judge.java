@@ -30,6 +30,7 @@ import io.faultline.report.invariant.Mandates;
 import io.faultline.report.invariant.OwnInvariant;
 import io.faultline.report.invariant.Rules;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.Servers;
 import io.faultline.report.metric.Frame;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Measuring;
@@ -159,6 +160,21 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 scenario.topology()::location,
                 scenario.programs().isPresent() && scenario.topology().partitions() == 0,
                 Optional.empty());
+    }
+
+    /// The backing services, and the hosts to which declared clients connect.
+    public static Servers servers(Scenario scenario) {
+        var named = new HashSet<String>();
+        scenario.programs()
+                .ifPresent(programs ->
+                        programs.hosts().stream()
+                                .filter(host -> programs.service(host).isPresent())
+                                .forEach(named::add));
+        scenario.clients().stream()
+                .flatMap(clients -> clients.clients().values().stream())
+                .flatMap(client -> client.hosts().stream())
+                .forEach(host -> named.add(host.name()));
+        return new Servers(named, scenario.clients().isPresent());
     }
 
     /// Measures a run by every metric, and by those parts of metrics that the scenario names.

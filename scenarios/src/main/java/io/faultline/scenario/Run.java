@@ -165,7 +165,7 @@ public record Run(Result result, SimulationOutput remains) {
         var judge = new Judge(scenario, options.alteration().without());
         var trace = remains.trace();
         var outcome = remains.outcome();
-        var course = new Course(Authority.inCharge(trace));
+        var course = new Course(Authority.inCharge(trace), Judge.servers(scenario));
         var history = new History(course, judge.circumstances(trace, outcome));
         var measuring = judge.measure(course, outcome.clock());
         var mandates = judge.check(course);

@@ -3,6 +3,7 @@ package io.faultline.report.course;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.Servers;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,6 +32,7 @@ public final class Course {
 
     private final Supplier<Trace> trace;
     private final Predicate<Class<?>> expected;
+    private final Servers servers;
     private final Map<Class<?>, Object> known = new HashMap<>();
     private final Map<Class<?>, List<Reader>> readers = new HashMap<>();
     private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> concerned = new HashMap<>();
@@ -49,11 +51,17 @@ public final class Course {
 
     /// @param trace of a run that is over, as a member sees it
     public Course(Trace trace) {
-        this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has);
+        this(trace, Servers.UNDECLARED);
+    }
+
+    /// @param servers the hosts whose output is no part of the [#clientHistory]
+    public Course(Trace trace, Servers servers) {
+        this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers);
     }
 
     /// @param expected whether there can be observations of a kind
-    private Course(Supplier<Trace> trace, Predicate<Class<?>> expected) {
+    private Course(Supplier<Trace> trace, Predicate<Class<?>> expected, Servers servers) {
+        this.servers = servers;
         this.trace = trace;
         this.expected = expected;
     }
@@ -62,7 +70,12 @@ public final class Course {
     ///
     /// @param trace of a run, which may go on
     public static Course as(Authority authority, Trace trace) {
-        return new Course(new Reading(trace, authority)::trace, _ -> true);
+        return as(authority, trace, Servers.UNDECLARED);
+    }
+
+    /// @param servers the hosts whose output is no part of the [#clientHistory]
+    public static Course as(Authority authority, Trace trace, Servers servers) {
+        return new Course(new Reading(trace, authority)::trace, _ -> true, servers);
     }
 
     /// The trace of the run, as far as it has gone.
@@ -74,7 +87,7 @@ public final class Course {
     /// has continued.
     public ClientHistory clientHistory() {
         if (clientHistory == null || clientHistory.entries() != trace().size()) {
-            clientHistory = ClientHistory.of(trace());
+            clientHistory = ClientHistory.of(trace(), servers);
         }
         return clientHistory;
     }

@@ -1,7 +1,9 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
+import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
+import io.faultline.report.invariant.history.Servers;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,6 +28,13 @@ public final class Measuring {
     /// @param trace of a run, which may go on
     public Measuring(Trace trace) {
         this.trace = trace;
+    }
+
+    /// @param trace of a run, which may go on
+    /// @param servers the hosts whose output contains no calls
+    public Measuring(Trace trace, Servers servers) {
+        this(trace);
+        courses.put(Optional.empty(), Course.as(Authority.inCharge(), trace, servers));
     }
 
     /// @param course of a run as the controller in charge sees it, which others read as well

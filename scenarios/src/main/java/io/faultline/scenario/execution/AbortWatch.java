@@ -4,6 +4,7 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Outcome.Ending;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
+import io.faultline.report.invariant.history.Servers;
 import io.faultline.report.metric.Frame;
 import io.faultline.report.metric.Measuring;
 import io.faultline.report.verdict.Answer;
@@ -25,8 +26,9 @@ import java.util.function.Function;
 ///
 /// @param end when the run ends otherwise
 /// @param frame the parts of the run
+/// @param servers the hosts whose output contains no calls
 /// @param armed the thresholds that may end it
-record AbortWatch(SimTime end, Frame frame, List<Armed> armed) {
+record AbortWatch(SimTime end, Frame frame, Servers servers, List<Armed> armed) {
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
@@ -58,7 +60,8 @@ record AbortWatch(SimTime end, Frame frame, List<Armed> armed) {
                                                         Judge.part(metric), condition.threshold()),
                                                 phases.at(condition.delayAbortEval())))
                                 .forEach(armed::add));
-        return new AbortWatch(phases.end(), Judge.frame(scenario), List.copyOf(armed));
+        return new AbortWatch(
+                phases.end(), Judge.frame(scenario), Judge.servers(scenario), List.copyOf(armed));
     }
 
     /// Runs a simulation to its end, or until a threshold fails.
@@ -71,7 +74,7 @@ record AbortWatch(SimTime end, Frame frame, List<Armed> armed) {
         int seen = -1;
         int ripe = 0;
         if (!armed.isEmpty()) {
-            var measuring = new Measuring(simulation.trace());
+            var measuring = new Measuring(simulation.trace(), servers);
             armed.forEach(a -> measuring.add(a.threshold.part(), frame));
             var next = SimTime.ZERO.plus(PERIOD);
             for (; next.isBefore(end); next = next.plus(PERIOD)) {

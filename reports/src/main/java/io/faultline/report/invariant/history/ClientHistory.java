@@ -7,6 +7,7 @@ import io.faultline.model.history.Operation;
 import io.faultline.model.history.Refused;
 import io.faultline.model.history.Returned;
 import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.text.Quantity;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +40,23 @@ public final class ClientHistory {
     private final List<Call> refused;
     private final List<ClientCall> calls;
     private final List<UnreadLine> unread = new ArrayList<>();
+    private final List<String> ignored = new ArrayList<>();
 
     /// The trace index of each host's last crash; looked up, never iterated.
     private final Map<String, Integer> crashes = new HashMap<>();
 
-    private ClientHistory(Trace trace) {
+    private ClientHistory(Trace trace, Servers servers) {
         this.trace = trace;
         entries = trace.size();
         var logs = read();
+        var listeners = new HashSet<String>();
+        trace.only(PortOpened.class).forEach(entry -> listeners.add(entry.actor()));
+        for (var server : servers.among(logs, listeners)) {
+            logs.remove(server);
+            if (server.reported().findAny().isPresent()) {
+                ignored.add(server.name());
+            }
+        }
         logs.forEach(log -> unread.addAll(log.unread()));
         histories = histories(logs, trace, unread);
         unread.sort(Comparator.comparingInt(UnreadLine::entry));
@@ -58,8 +69,13 @@ public final class ClientHistory {
     }
 
     /// Reads the calls that a trace has so far.
+    public static ClientHistory of(Trace trace, Servers servers) {
+        return new ClientHistory(trace, servers);
+    }
+
+    /// Reads a trace whose scenario is not known.
     public static ClientHistory of(Trace trace) {
-        return new ClientHistory(trace);
+        return of(trace, Servers.UNDECLARED);
     }
 
     private Collection<ClientLog> read() {
@@ -93,6 +109,11 @@ public final class ClientHistory {
     /// All calls as their clients reported them, in order of invocation.
     public List<ClientCall> calls() {
         return calls;
+    }
+
+    /// The servers that printed well-formed calls, which it does not contain.
+    public List<String> ignoredServers() {
+        return List.copyOf(ignored);
     }
 
     SimTime time(int entry) {

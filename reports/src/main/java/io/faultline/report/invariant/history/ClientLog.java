@@ -74,6 +74,7 @@ final class ClientLog {
     private final Map<String, Waiting> waiting = new HashMap<>(); // order does not matter
     private final Set<String> styles = new HashSet<>(); // looked up, never iterated
     private int starts = 1;
+    private boolean hasOnlyPrefixedLines = true;
 
     // The trace indices at which the client stopped waiting for all calls, or for those with an id.
     private final NavigableSet<Integer> exits = new TreeSet<>();
@@ -81,6 +82,15 @@ final class ClientLog {
 
     ClientLog(String name) {
         this.name = name;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /// Whether other text, such as a log level, precedes every mention of a call.
+    boolean hasOnlyPrefixedLines() {
+        return hasOnlyPrefixedLines;
     }
 
     /// Reads a line that the client printed, or an observation of a call.
@@ -101,6 +111,7 @@ final class ClientLog {
     }
 
     private void read(Trace.Entry entry, CallLine line) {
+        hasOnlyPrefixedLines &= !line.style().isEmpty();
         if (line.content() instanceof NoAnswer || line.content() instanceof Refusal) {
             failures.computeIfAbsent(line.id(), _ -> new TreeSet<>()).add(entry.index());
         }

@@ -1,0 +1,55 @@
+package io.faultline.report.invariant.history;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Tells the servers of a run from its clients. A server's log may contain lines that look like
+/// calls, but they are no part of the client history.
+///
+/// @param named the hosts that the scenario declares to be servers
+/// @param hasDeclaredClients whether the scenario declares its clients, so that every program that
+///   opens a port is a server
+public record Servers(Set<String> named, boolean hasDeclaredClients) {
+
+    /// Only the trace tells the servers from the clients.
+    public static final Servers UNDECLARED = new Servers(Set.of(), false);
+
+    public Servers {
+        named = Set.copyOf(named);
+    }
+
+    /// The servers among some hosts.
+    ///
+    /// Without a declaration, a program that opens a port may be a peer that reports its own calls.
+    /// It counts as a server only if its lines carry a logger's prefix and no check could relate
+    /// them to a write, and a program without a port reports calls.
+    ///
+    /// @param listeners the hosts that opened a port
+    List<ClientLog> among(Collection<ClientLog> hosts, Set<String> listeners) {
+        var written =
+                hosts.stream()
+                        .flatMap(ClientLog::reported)
+                        .filter(ClientCall::mutates)
+                        .map(ClientCall::object)
+                        .collect(Collectors.toSet());
+        boolean hasClient =
+                hosts.stream()
+                        .anyMatch(it ->
+                                !listeners.contains(it.name())
+                                        && it.reported().findAny().isPresent());
+        Predicate<ClientLog> isLog =
+                host ->
+                        hasClient
+                                && host.hasOnlyPrefixedLines()
+                                && host.reported().noneMatch(it -> written.contains(it.object()));
+        return hosts.stream()
+                .filter(it ->
+                        named.contains(it.name())
+                                || listeners.contains(it.name())
+                                        && (hasDeclaredClients || isLog.test(it)))
+                .toList();
+    }
+}

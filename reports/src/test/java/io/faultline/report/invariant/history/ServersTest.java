@@ -1,0 +1,74 @@
+package io.faultline.report.invariant.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.TraceBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Set;
+
+class ServersTest {
+
+    private static final String ACCESS_LOG = "INFO AccessLog call 1: read /orders";
+    private static final String WRITE = "call 1: write x 1";
+
+    /// The history of a run in which `shop` opens a port, and `client` does not.
+    private static ClientHistory history(Servers servers, String ofShop, String ofClient) {
+        var trace = new TraceBuilder();
+        trace.by("shop", 1, new PortOpened(8080), new Printed(ofShop, false));
+        trace.by("client", 2, new Printed(ofClient, false));
+        return ClientHistory.of(trace.build(), servers);
+    }
+
+    private static List<String> clients(ClientHistory history) {
+        return history.calls().stream().map(ClientCall::client).toList();
+    }
+
+    @Test
+    void aNamedServerReportsNoCalls() {
+        var history = history(new Servers(Set.of("shop"), false), WRITE, WRITE);
+
+        assertThat(clients(history)).containsExactly("client");
+        assertThat(history.ignoredServers()).containsExactly("shop");
+    }
+
+    @Test
+    void withDeclaredClientsEveryProgramWithAPortIsAServer() {
+        assertThat(clients(history(new Servers(Set.of(), true), WRITE, WRITE)))
+                .containsExactly("client");
+    }
+
+    @Test
+    void anAccessLogIsNoHistory() {
+        assertThat(clients(history(Servers.UNDECLARED, ACCESS_LOG, WRITE)))
+                .containsExactly("client");
+    }
+
+    @Test
+    void aPeerThatWritesIsAClient() {
+        assertThat(clients(history(Servers.UNDECLARED, "INFO call 1: acquire l", WRITE)))
+                .containsExactly("shop", "client");
+    }
+
+    @Test
+    void aPeerThatReadsWhatOthersWriteIsAClient() {
+        assertThat(clients(history(Servers.UNDECLARED, "INFO call 1: read x", WRITE)))
+                .containsExactly("shop", "client");
+    }
+
+    @Test
+    void aPeerThatPrintsPlainCallsIsAClient() {
+        assertThat(clients(history(Servers.UNDECLARED, "call 1: read y", WRITE)))
+                .containsExactly("shop", "client");
+    }
+
+    @Test
+    void theOnlyProgramThatReportsCallsIsAClient() {
+        assertThat(clients(history(Servers.UNDECLARED, ACCESS_LOG, "started")))
+                .containsExactly("shop");
+    }
+}
