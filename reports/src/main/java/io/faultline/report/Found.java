@@ -7,6 +7,8 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Outage;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -27,7 +29,7 @@ import java.util.function.Predicate;
 /// @param from when it began, or was first seen
 /// @param to when it was over
 /// @param sentence what happened, without a full stop
-/// @param asks what a scenario says that wants it not to happen; nothing if it cannot be forbidden
+/// @param check the check that forbids it; nothing if it cannot be forbidden
 /// @param witness the index in the trace of the observation that shows it first
 /// @param accepts what a scenario says that takes it as it is
 public record Found(
@@ -36,7 +38,7 @@ public record Found(
         SimTime from,
         SimTime to,
         String sentence,
-        Optional<String> asks,
+        Optional<CheckId> check,
         String accepts,
         int witness) {
 
@@ -78,7 +80,7 @@ public record Found(
         var worst = same.stream().max(Comparator.comparing(Finding::length)).orElseThrow();
         var kind = Diagnosis.named(worst.diagnosis()).orElseThrow();
         boolean isForGood = !Finding.grave(same, end).isEmpty();
-        var quoted = worst.subtype().isEmpty() ? worst.label() : '"' + worst.label() + '"';
+
         int more = same.size() - 1;
         return new Found(
                 worst.label(),
@@ -92,8 +94,8 @@ public record Found(
                                 worst.from(),
                                 worst.sentence().replaceFirst("; .*", ""),
                                 more > 0 ? " (and " + Quantity.count(more) + " more)" : ""),
-                kind.concern().map(_ -> "never: [" + quoted + "]"),
-                "tolerates: [" + quoted + "]",
+                kind.concern().map(_ -> CheckKind.NEVER.of(worst.label())),
+                "tolerates: " + listOf(worst.label()),
                 worst.witness());
     }
 
@@ -108,17 +110,28 @@ public record Found(
                 at,
                 at,
                 judgement.finding(),
-                Optional.of("always: [" + promise + "]"),
+                Optional.of(CheckKind.INVARIANT.of(promise)),
                 "tolerates: [" + promise + "]",
                 judgement.witness().getAsInt());
+    }
+
+    /// What a scenario says that wants it not to happen; nothing if it cannot be forbidden.
+    public Optional<String> asks() {
+        return check.map(
+                id -> (id.kind() == CheckKind.NEVER ? "never: " : "always: ") + listOf(id.key()));
+    }
+
+    /// A YAML list of one label. Braces need quotes there.
+    private static String listOf(String label) {
+        return label.contains("{") ? "[\"" + label + "\"]" : "[" + label + "]";
     }
 
     /// What becomes of a run in which it must not be; nothing if it cannot be forbidden.
     public Optional<Judgement> forbidden() {
         var diagnosis = Diagnosis.named(name);
-        return asks.map(line ->
+        return check.map(id ->
                 new Judgement(
-                        line.startsWith("never") ? "never " + name : name,
+                        id,
                         diagnosis.flatMap(Diagnosis::concern).orElse(Concern.SAFETY),
                         Answer.VIOLATED,
                         sentence,

@@ -18,6 +18,7 @@ import io.faultline.report.html.UPlot;
 import io.faultline.report.impact.ImpactWording;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 
 import java.io.IOException;
@@ -197,7 +198,7 @@ public record HtmlReport() implements Report {
             html.write(
                     "<tr><td><span class=\"badge %s\">%s %s</span></td><td>",
                     answer, judgement.answer().mark(), answer);
-            meaning.write(judgement.name(), html);
+            meaning.write(judgement.check(), html);
             html.write(
                     "</td><td>%s</td><td>%s</td></tr>\n",
                     Kind.name(judgement.concern()), times.in(Html.capital(judgement.remark())));
@@ -257,7 +258,8 @@ public record HtmlReport() implements Report {
 
     /// A promise that was broken.
     private static void broken(Found found, Result result, Html html) {
-        boolean isPromise = found.asks().filter(line -> line.startsWith("always")).isPresent();
+        boolean isPromise =
+                found.check().filter(it -> it.kind() == CheckKind.INVARIANT).isPresent();
         html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
         new Meaning(result.definitions()).write(found.name(), html);
         html.raw("</h3>\n");

@@ -4,6 +4,7 @@ import io.faultline.model.Definition;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.html.Html;
 import io.faultline.report.metric.Metric;
+import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.Occurrence;
 
 import java.util.Arrays;
@@ -17,8 +18,7 @@ import java.util.regex.Pattern;
 /// @param others definitions by their names, beside those of metrics, findings and occurrences
 record Meaning(Map<String, String> others) {
 
-    private static final Pattern NAME =
-            Pattern.compile("(?:(?:never|sometimes|always|eventually) )?([a-z][a-z0-9.-]*).*");
+    private static final Pattern NAME = Pattern.compile("([a-z][a-z0-9.-]*).*");
     private static final Map<String, String> MEANINGS = all(); // looked up, never iterated
 
     private static Map<String, String> all() {
@@ -37,8 +37,8 @@ record Meaning(Map<String, String> others) {
         }
     }
 
-    /// Of a name such as `never quorum-lost`, `recovery.latency p99<10s` or
-    /// `quorum-loss{permanent}`; nothing if it is none of ours.
+    /// Of a name such as `quorum-lost`, `recovery.latency p99<10s` or `quorum-loss{permanent}`;
+    /// nothing if it is none of ours.
     Optional<String> of(String name) {
         var matcher = NAME.matcher(name);
         return matcher.matches()
@@ -50,7 +50,20 @@ record Meaning(Map<String, String> others) {
 
     /// Writes a name, which says what it means when it is opened.
     void write(String name, Html html) {
-        var meaning = of(name);
+        write(name, of(name), html);
+    }
+
+    /// Writes the name of a check, with the meaning of its key.
+    void write(CheckId check, Html html) {
+        var term =
+                switch (check.kind()) {
+                    case NEVER, SOMETIMES, EVENTUALLY -> check.key();
+                    default -> check.name();
+                };
+        write(check.name(), of(term), html);
+    }
+
+    private static void write(String name, Optional<String> meaning, Html html) {
         if (meaning.isEmpty()) {
             html.element("code", name);
             return;

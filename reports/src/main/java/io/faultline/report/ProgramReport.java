@@ -60,7 +60,7 @@ final class ProgramReport {
     private static Result withShortSentences(Result result) {
         var checks =
                 result.verdict().judgements().stream()
-                        .map(it -> Changed.in(it, "finding", Excerpts.sentence(it.finding())))
+                        .map(it -> it.withFinding(Excerpts.sentence(it.finding())))
                         .toList();
         var found =
                 result.found().stream()

@@ -21,6 +21,7 @@ import io.faultline.report.program.HangDumps;
 import io.faultline.report.program.LogDifference;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -217,7 +218,7 @@ public record Result(
         if (reason().isEmpty()) {
             return found.stream().findFirst();
         }
-        return reason().filter(judgement -> !judgement.name().startsWith("never "))
+        return reason().filter(judgement -> !judgement.is(CheckKind.NEVER))
                 .flatMap(judgement -> {
                     var until =
                             judgement.witness().isPresent()

@@ -22,6 +22,7 @@ import io.faultline.report.program.HangDumps;
 import io.faultline.report.program.HostStacks;
 import io.faultline.report.program.HostStacks.Host;
 import io.faultline.report.program.HostStacks.Stack;
+import io.faultline.report.verdict.CheckKind;
 
 import org.junit.jupiter.api.Test;
 
@@ -403,7 +404,10 @@ class EvidenceTest {
                         .violates("no printed")
                         .at(10, "a", new ThreadDeadlock("'x' and 'y'", ""))
                         .violates("never thread-deadlock")
-                        .violates("eventually programs-up", "reached late", OptionalInt.empty())
+                        .violates(
+                                CheckKind.EVENTUALLY.of("programs-up"),
+                                "reached late",
+                                OptionalInt.empty())
                         .violates("program-exited", "none", OptionalInt.empty())
                         .violates("printed", "none", OptionalInt.empty());
         var evidence = trace.result().evidence();

@@ -15,6 +15,7 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.QuorumLoss;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
@@ -64,7 +65,11 @@ class FindingsTest {
                 findings,
                 IntStream.range(0, 30)
                         .mapToObj(i ->
-                                new Judgement("safe " + i, Concern.SAFETY, Answer.HELD, "fine"))
+                                new Judgement(
+                                        CheckKind.INVARIANT.of("safe " + i),
+                                        Concern.SAFETY,
+                                        Answer.HELD,
+                                        "fine"))
                         .toList(),
                 "faultline run found --seed 1",
                 "0.1.0");

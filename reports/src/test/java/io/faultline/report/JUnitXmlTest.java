@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.text.ShellWords;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
@@ -85,7 +86,7 @@ class JUnitXmlTest {
         int witness = trace.size() / 2;
         var violated =
                 new Judgement(
-                        "no loss",
+                        CheckKind.INVARIANT.of("no loss"),
                         Concern.SAFETY,
                         Answer.VIOLATED,
                         "lost",
@@ -127,7 +128,7 @@ class JUnitXmlTest {
     }
 
     private static Judgement judgement(String name, Answer answer, String finding) {
-        return new Judgement(name, Concern.SAFETY, answer, finding);
+        return new Judgement(CheckKind.INVARIANT.of(name), Concern.SAFETY, answer, finding);
     }
 
     /// A run that was repeated by a certain command.

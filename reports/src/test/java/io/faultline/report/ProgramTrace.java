@@ -19,6 +19,8 @@ import io.faultline.report.invariant.history.Durability;
 import io.faultline.report.invariant.history.Linearizability;
 import io.faultline.report.program.HangDumps;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
@@ -116,6 +118,10 @@ final class ProgramTrace {
     }
 
     ProgramTrace violates(String check, String finding, OptionalInt witness) {
+        return violates(CheckKind.OBSERVATION.of(check), finding, witness);
+    }
+
+    ProgramTrace violates(CheckId check, String finding, OptionalInt witness) {
         violations.add(new Judgement(check, Concern.SAFETY, Answer.VIOLATED, finding, witness));
         return this;
     }
@@ -129,7 +135,15 @@ final class ProgramTrace {
                         : Durability.check(ClientHistory.of(entries.trace()));
         outcome.anomalies().stream()
                 .findFirst()
-                .ifPresent(it -> violates(check, it.sentence(), OptionalInt.of(it.entry())));
+                .ifPresent(it ->
+                        violations.add(
+                                new Judgement(
+                                                CheckKind.INVARIANT.of(check),
+                                                Concern.SAFETY,
+                                                Answer.VIOLATED,
+                                                it.sentence(),
+                                                OptionalInt.of(it.entry()))
+                                        .showing(it)));
         return this;
     }
 

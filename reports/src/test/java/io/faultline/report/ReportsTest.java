@@ -13,6 +13,7 @@ import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -92,7 +93,12 @@ class ReportsTest {
                 new TraceBuilder().build(),
                 List.of(),
                 List.of(),
-                List.of(new Judgement("safe", Concern.SAFETY, Answer.HELD, "all fine")),
+                List.of(
+                        new Judgement(
+                                CheckKind.INVARIANT.of("safe"),
+                                Concern.SAFETY,
+                                Answer.HELD,
+                                "all fine")),
                 "faultline run calm --seed -1",
                 "0.1.0");
     }
@@ -121,7 +127,12 @@ class ReportsTest {
         var judgements = new ArrayList<Judgement>();
         for (int i = 0; i < 40; i++) {
             var answer = i < 30 ? Answer.HELD : Answer.VIOLATED;
-            judgements.add(new Judgement("expectation-" + i, Concern.SAFETY, answer, "so it is"));
+            judgements.add(
+                    new Judgement(
+                            CheckKind.INVARIANT.of("expectation-" + i),
+                            Concern.SAFETY,
+                            answer,
+                            "so it is"));
         }
         var text = summary(with(RESULT, judgements), false);
 

@@ -52,6 +52,7 @@ import io.faultline.report.invariant.Invariant;
 import io.faultline.report.invariant.Rules;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Threshold;
@@ -118,13 +119,13 @@ public final class ThreeRegions {
         var judgements = new ArrayList<>(Invariant.judgeAll(trace, RULES));
         judgements.add(
                 new Judgement(
-                        "all-healthy within 12s",
+                        CheckKind.INVARIANT.of("all-healthy within 12s"),
                         Concern.LIVENESS,
                         Answer.VIOLATED,
                         "P3 is still FAILED at 60.000s, 15.000s after the last fault"));
         judgements.add(
                 new Judgement(
-                        "no recovery-livelock",
+                        CheckKind.INVARIANT.of("no recovery-livelock"),
                         Concern.LIVENESS,
                         Answer.HELD,
                         "no recovery waited for what could not happen"));
@@ -134,13 +135,13 @@ public final class ThreeRegions {
         judgements.add(Threshold.parse("false.suspicions", "=0").judge(metrics));
         judgements.add(
                 new Judgement(
-                        "faults took effect",
+                        CheckKind.INVARIANT.of("faults took effect"),
                         Concern.COVERAGE,
                         Answer.HELD,
                         "4 of 4 planned faults changed something"));
         judgements.add(
                 new Judgement(
-                        "sometimes queued",
+                        CheckKind.SOMETIMES.of("queued"),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         "no recovery was ever queued"));

@@ -26,7 +26,7 @@ public record Finding(
     }
 
     /// Whether a run that was ended early had gone on for long enough to tell.
-    boolean isSettled(SimTime end) {
+    public boolean isSettled(SimTime end) {
         return settled.filter(from -> !from.isAfter(end)).isPresent();
     }
 }

@@ -3,17 +3,7 @@ package io.faultline.scenario;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Changed;
-import io.faultline.model.leadership.Fixed;
-import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.model.observation.Observed.FaultSkipped;
-import io.faultline.model.observation.Observed.FaultTookEffect;
-import io.faultline.model.observation.ProgramObserved;
-import io.faultline.model.program.StrayThread;
-import io.faultline.model.recovery.RecoverySettings.Starts;
 import io.faultline.model.workload.Workload;
-import io.faultline.report.Found;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Circumstances;
 import io.faultline.report.diagnosis.Diagnosis;
@@ -21,46 +11,28 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.diagnosis.OfferedLoad;
 import io.faultline.report.diagnosis.Outage;
-import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
-import io.faultline.report.goal.OwnGoal;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.invariant.Mandates;
-import io.faultline.report.invariant.OwnInvariant;
 import io.faultline.report.invariant.Rules;
-import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Servers;
 import io.faultline.report.metric.Frame;
-import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Measuring;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Part;
-import io.faultline.report.metric.ProgramMetrics;
-import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.HealedCore;
-import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
-import io.faultline.scenario.Expectations.Promised;
 import io.faultline.scenario.check.ActorsAlone;
 import io.faultline.scenario.format.Own;
-import io.faultline.scenario.judge.BadEnd;
-import io.faultline.scenario.judge.FalseStart;
 import io.faultline.scenario.judge.FaultTargets;
-import io.faultline.scenario.judge.IneffectiveFaults;
-import io.faultline.scenario.judge.LaunchNotes;
-import io.faultline.scenario.judge.ProgramJudge;
-import io.faultline.scenario.judge.ProgressJudge;
-import io.faultline.scenario.judge.SubstituteChecks;
-import io.faultline.scenario.judge.Unnoticed;
+import io.faultline.scenario.judge.InvariantCheck;
+import io.faultline.scenario.judge.Supervision;
+import io.faultline.scenario.judge.ThresholdCheck;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,17 +42,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Judges a run by what its scenario expects, and by what every run must keep to.
+/// Measures and diagnoses a run as its scenario requires. [Checks] turns the results into a
+/// verdict.
 ///
 /// @param scenario what was run
-/// @param without the positions of the faults that were left out
-public record Judge(Scenario scenario, Set<Integer> without) {
-
-    private static final String COMPLETED = "the run was completed";
-
-    public Judge {
-        without = Set.copyOf(without);
-    }
+public record Judge(Scenario scenario) {
 
     /// What a scenario forbids that forbids all that can be found.
     public static final String ANYTHING = "anything";
@@ -194,16 +160,9 @@ public record Judge(Scenario scenario, Set<Integer> without) {
         for (var measured : scenario.thresholds().keySet()) {
             var part = part(measured);
             measuring.add(part, frame);
-            errorRate(part).ifPresent(rate -> measuring.add(rate, frame));
+            ThresholdCheck.errorRate(part, frame).ifPresent(rate -> measuring.add(rate, frame));
         }
         return measuring;
-    }
-
-    /// For a count of programs' failed calls, the fraction that tells whether any call ended.
-    private Optional<Part> errorRate(Part part) {
-        return part.metric() == Metrics.REQUESTS_FAILED && frame(scenario).ofPrograms()
-                ? Optional.of(new Part(ProgramMetrics.ERROR_RATE, part.tags()))
-                : Optional.empty();
     }
 
     /// What has to be known of a run to diagnose it.
@@ -213,13 +172,13 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 Rules.of(scenario.protocol()),
                 scenario.phases().parts(),
                 outcome.clock(),
-                HealedCore.of(trace, wouldBeStarted()),
+                HealedCore.of(trace, new Supervision(scenario).restartsNodes()),
                 bound.total(),
                 bound.usual(),
                 scenario.expect().slo(),
                 bound.toString(),
                 offered(),
-                wouldNotice());
+                new Supervision(scenario).reacts());
     }
 
     /// What the faults cost the users, if the system is a model with shards.
@@ -250,217 +209,6 @@ public record Judge(Scenario scenario, Set<Integer> without) {
                 .orElse(OfferedLoad.STEADY);
     }
 
-    /// @param history the run, with what [#circumstances] says
-    /// @param mandates what [#check] says
-    /// @param findings what was diagnosed
-    /// @param measurements what [#measure] says
-    /// @param failed the thresholds that ended the run, if it was ended early
-    List<Judgement> judge(
-            Trace trace,
-            Outcome outcome,
-            History history,
-            Mandates mandates,
-            List<Finding> findings,
-            Map<String, Measurement> measurements,
-            List<String> failed,
-            ClientHistory clients,
-            Optional<ProgressJudge> progress) {
-        var judgements = new ArrayList<Judgement>();
-        var expect = scenario.expect();
-        boolean ranPrograms = trace.has(ProgramObserved.class);
-        var falseStart =
-                ranPrograms
-                        ? FalseStart.in(trace, expect.observed())
-                        : Optional.<FalseStart>empty();
-        falseStart.map(FalseStart::judgement).ifPresent(judgements::add);
-        var tested = falseStart.map(start -> start.exit().time()).orElse(outcome.clock());
-        var decided = new HashSet<String>();
-        for (var finding : expect.judge(trace, scenario.phases())) {
-            if (finding.isSettled(tested)) {
-                decided.add(finding.expected());
-            }
-            judgements.add(
-                    new Judgement(
-                            finding.expected(),
-                            Concern.SAFETY,
-                            finding.held() ? Answer.HELD : Answer.VIOLATED,
-                            finding.text(),
-                            finding.witness()));
-        }
-        if (expect.never().contains(ANYTHING)) {
-            judgements.addAll(anything(mandates, outcome, findings));
-        }
-        for (var label : expect.never()) {
-            if (label.equals(ANYTHING)) {
-                continue;
-            }
-            judgements.add(
-                    Diagnosis.named(label)
-                            .map(kind -> kind.never(label, findings, history))
-                            .orElseGet(() -> never(Occurrence.named(label), trace)));
-        }
-        for (var label : expect.sometimes()) {
-            judgements.add(
-                    Diagnosis.named(label)
-                            .map(diagnosis -> diagnosis.sometimes(label, findings))
-                            .orElseGet(() -> Occurrence.named(label).sometimes(trace)));
-        }
-        expect.eventually()
-                .forEach(goal -> judgements.add(eventually(goal, trace, history.circumstances())));
-        thresholds(measurements, judgements);
-        invariants(mandates, judgements);
-        var asserted =
-                scenario.programs().map(it -> it.assertions().judge(trace)).orElse(List.of());
-        judgements.addAll(asserted);
-        if (ranPrograms || scenario.programs().isPresent()) {
-            judgements.addAll(
-                    new ProgramJudge(scenario, trace).judge(clients, isComplete(outcome)));
-        }
-        progress.flatMap(it -> it.judge(isComplete(outcome))).ifPresent(judgements::add);
-        judgements.addAll(
-                new BadEnd(scenario, measurements).judge(Finding.grave(findings, outcome.clock())));
-        effects(trace, outcome, asserted.isEmpty() && isNothingExpected(), judgements);
-        falseStart.ifPresent(start ->
-                judgements.replaceAll(judgement ->
-                        decided.contains(judgement.name()) ? judgement : start.excuse(judgement)));
-        judgements.addAll(SubstituteChecks.of(trace));
-        scenario.programs().ifPresent(it -> new LaunchNotes(it, trace).addTo(judgements));
-        completion(outcome, failed, judgements);
-        if (!isComplete(outcome)) {
-            decided.addAll(failed);
-            judgements.replaceAll(judgement ->
-                    decided.contains(judgement.name()) || isDecided(judgement)
-                            ? judgement
-                            : judgement.undecided(outcome.clock()));
-        }
-        return judgements;
-    }
-
-    /// What needs a controller that has noticed something does not happen in a run that ends before
-    /// one could, and that proves nothing.
-    private Judgement never(Occurrence occurrence, Trace trace) {
-        if (occurrence.isOfPrograms()) {
-            return new ProgramJudge(scenario, trace).never(occurrence);
-        }
-        var judgement = occurrence.never(trace);
-        return judgement.answer() == Answer.HELD && occurrence.takesNotice() && isAnybodyLooking()
-                ? Unnoticed.in(trace)
-                        .map(it -> it.judgement(judgement.name(), scenario.phases().end()))
-                        .orElse(judgement)
-                : judgement;
-    }
-
-    /// Whether nothing that would have followed the early end of a run could have changed an
-    /// answer. What was seen has been seen, but what was not might still have come.
-    private static boolean isDecided(Judgement judgement) {
-        return switch (judgement.concern()) {
-            case SAFETY, LIVENESS ->
-                    judgement.answer() == Answer.VIOLATED && judgement.witness().isPresent();
-            case THRESHOLD -> false;
-            case COVERAGE, COMPLETION -> true;
-        };
-    }
-
-    private Judgement eventually(Eventually expected, Trace trace, Circumstances known) {
-        var parts = known.phases();
-        var why = new ArrayList<String>();
-        if (expected.within().limit().isEmpty()) {
-            why.add(known.sum());
-        }
-        var from = parts.quiet();
-        var late = outlasting(trace);
-        if (late.isPresent()) {
-            from = late.get().time();
-            why.add(lasting(late.get()));
-        }
-        var due = from.plus(expected.within().limit().orElse(known.bound()));
-        if (parts.verifies() && parts.verify().isBefore(due)) {
-            due = parts.verify();
-            why.add("the start of the verify phase");
-        }
-        var core = known.core();
-        if (!scenario.protocol().quorum().holds(core.size(), core.total()) && !core.isWhole()) {
-            return new Judgement(
-                    "eventually " + expected.goal(),
-                    Concern.LIVENESS,
-                    Answer.INCONCLUSIVE,
-                    "the remaining shards do not form a quorum, so the goal is not checked: "
-                            + core);
-        }
-        return goal(expected.goal())
-                .judge(
-                        trace,
-                        new Aftermath(core, from, known.end(), known.offered()),
-                        due,
-                        String.join("; ", why));
-    }
-
-    private static Goal goal(String name) {
-        return Own.isMeant(name) ? Own.named(OwnGoal.class, name) : Goal.named(name);
-    }
-
-    /// Whether a node that is down would be started by a recovery, an operator or who checks it.
-    private boolean wouldBeStarted() {
-        return scenario.protocol().healthChecks().isPresent()
-                || isAnybodyLooking()
-                        && (scenario.protocol().recovery().starts() != Starts.NOTHING
-                                || !scenario.script().isEmpty());
-    }
-
-    /// Whether the system would notice that a node is down.
-    private boolean isAnybodyLooking() {
-        var protocol = scenario.protocol();
-        return protocol.detector().isPresent()
-                || protocol.barrier().isPresent()
-                || protocol.ghosts().isPresent()
-                || !scenario.script().isEmpty();
-    }
-
-    /// Whether anything in the system notices that a node is down, be it only to choose another
-    /// leader.
-    private boolean wouldNotice() {
-        var protocol = scenario.protocol();
-        return isAnybodyLooking()
-                || !(protocol.leadership() instanceof Fixed)
-                || protocol.members().isPresent()
-                || protocol.healthChecks().isPresent()
-                || protocol.peers().isPresent()
-                || protocol.lockstep().isPresent()
-                || !protocol.actors().isEmpty();
-    }
-
-    /// The end of the last fault, if that was after the end of chaos.
-    private Optional<Trace.Entry> outlasting(Trace trace) {
-        var chaosEnds = scenario.phases().parts().quiet();
-        Trace.Entry last = null;
-        for (var entry : trace.only(FaultHealed.class)) {
-            last = entry.time().isAfter(chaosEnds) ? entry : last;
-        }
-        return Optional.ofNullable(last);
-    }
-
-    private static String lasting(Trace.Entry healed) {
-        return "fault %s lasted until %s, after the end of chaos"
-                .formatted(((FaultHealed) healed.what()).fault(), healed.time());
-    }
-
-    private void thresholds(Map<String, Measurement> measurements, List<Judgement> judgements) {
-        scenario.thresholds()
-                .forEach((measured, conditions) -> {
-                    var part = part(measured);
-                    // That no call failed proves nothing if there were no calls.
-                    var measurement =
-                            errorRate(part)
-                                    .map(rate -> measurements.get(rate.name()))
-                                    .filter(Measurement::isEmpty)
-                                    .orElse(measurements.get(part.name()));
-                    for (var condition : conditions) {
-                        judgements.add(
-                                Threshold.parse(part, condition.threshold()).judge(measurement));
-                    }
-                });
-    }
-
     private Rules rules() {
         var rules = Rules.of(scenario.protocol());
         return scenario.workload()
@@ -473,249 +221,10 @@ public record Judge(Scenario scenario, Set<Integer> without) {
     ///
     /// @param course of the run as the controller in charge sees it, which is read afterwards
     Mandates check(Course course) {
-        var expect = scenario.expect();
-        var named =
-                Stream.of(expect.always(), expect.breaks(), expect.tolerates())
-                        .flatMap(List::stream)
-                        .collect(Collectors.toSet());
-        var those = new ArrayList<Invariant>();
-        for (var invariant : Invariant.all()) {
-            if (invariant.isImplied() || named.contains(invariant.key())) {
-                those.add(invariant);
-            }
-        }
-        those.addAll(own(named));
-        return Mandates.watch(course, rules(), those);
-    }
-
-    /// Those that the scenario names, and those that do not hold, one by one; the others together.
-    private void invariants(Mandates mandates, List<Judgement> judgements) {
-        var expect = scenario.expect();
-        int others = 0;
-        for (var invariant : Invariant.all()) {
-            var name = invariant.key();
-            if (expect.breaks().contains(name)) {
-                judgements.add(invariant.judgeBroken(mandates));
-            } else if (expect.tolerates().contains(name)) {
-                judgements.add(invariant.judgeTolerated(mandates));
-            } else if (isAskedFor(invariant)) {
-                if (expect.always().contains(name) || !mandates.hold(invariant)) {
-                    judgements.add(invariant.judge(mandates));
-                } else {
-                    others++;
-                }
-            }
-        }
-        own(expect.always()).forEach(kept -> judgements.add(kept.judge(mandates)));
-        own(expect.breaks()).forEach(kept -> judgements.add(kept.judgeBroken(mandates)));
-        own(expect.tolerates()).forEach(kept -> judgements.add(kept.judgeTolerated(mandates)));
-        if (others > 0 && hasPartitions()) {
-            judgements.add(
-                    new Judgement(
-                            "invariants",
-                            Concern.SAFETY,
-                            Answer.HELD,
-                            others
-                                    + (expect.promises() == Promised.ALL
-                                            ? " other invariants"
-                                            : " built-in invariants")
-                                    + " held"));
-        }
-    }
-
-    /// Whether a run has to keep to it: to every law, and to the promises that its scenario asks
-    /// for.
-    private boolean isAskedFor(Invariant invariant) {
-        var expect = scenario.expect();
-        return expect.always().contains(invariant.key())
-                || invariant.isImplied()
-                        && (invariant.isLaw() || expect.promises() == Promised.ALL);
-    }
-
-    /// What went wrong without the scenario saying anything of it, the worst first.
-    ///
-    /// @param mandates what [#check] says
-    /// @param findings what was diagnosed
-    List<Found> found(
-            Mandates mandates,
-            Outcome outcome,
-            List<Finding> findings,
-            Optional<ProgressJudge> progress) {
-        var found = new ArrayList<>(notNamed(mandates, outcome, findings));
-        progress.flatMap(ProgressJudge::found).ifPresent(found::add);
-        return scenario.expect().never().contains(ANYTHING)
-                ? found.stream().filter(it -> it.forbidden().isEmpty()).toList()
-                : List.copyOf(found);
-    }
-
-    /// Judges a run in which nothing may be found that the scenario does not accept.
-    private List<Judgement> anything(Mandates mandates, Outcome outcome, List<Finding> findings) {
-        var all =
-                notNamed(mandates, outcome, findings).stream()
-                        .flatMap(it -> it.forbidden().stream())
-                        .toList();
-        // An outage is the symptom of whatever else was found, and that names the failure.
-        var causes = all.stream().filter(it -> !it.name().equals("never " + OUTAGE)).toList();
-        var found = causes.isEmpty() ? all : causes;
-        return found.isEmpty()
-                ? List.of(
-                        new Judgement(
-                                "never " + ANYTHING,
-                                Concern.SAFETY,
-                                Answer.HELD,
-                                "nothing was found"))
-                : found;
-    }
-
-    private List<Found> notNamed(Mandates mandates, Outcome outcome, List<Finding> findings) {
-        var breaches = new ArrayList<Found>();
-        for (var promise : Invariant.promises()) {
-            if (promise.isImplied()
-                    && !isAskedFor(promise)
-                    && !isNamed(promise)
-                    && !mandates.hold(promise)) {
-                var judgement = promise.judge(mandates);
-                breaches.add(
-                        Found.of(
-                                promise.key(),
-                                promise.harm().orElseThrow(),
-                                judgement,
-                                mandates.trace()));
-            }
-        }
-        new ProgramJudge(scenario, mandates.trace()).uncaught().ifPresent(breaches::add);
-        return Found.of(findings, this::isNamed, breaches, outcome.clock());
-    }
-
-    private boolean isNamed(Invariant promise) {
-        var expect = scenario.expect();
-        return Stream.of(expect.breaks(), expect.tolerates())
-                .anyMatch(names -> names.contains(promise.key()));
-    }
-
-    private boolean isNamed(Finding finding) {
-        var expect = scenario.expect();
-        return Stream.of(expect.never(), expect.sometimes(), expect.tolerates())
-                .flatMap(List::stream)
-                .anyMatch(finding::is);
-    }
-
-    private static List<OwnInvariant> own(Collection<String> names) {
-        return names.stream()
-                .filter(Own::isMeant)
-                .map(name -> Own.named(OwnInvariant.class, name))
-                .toList();
-    }
-
-    /// A run in which nothing happened that was planned has proved nothing.
-    private void effects(
-            Trace trace, Outcome outcome, boolean isNothingExpected, List<Judgement> judgements) {
-        int planned = scenario.faults().size() - without.size();
-        if (!hasPartitions() && isNothingExpected) {
-            judgements.add(
-                    new Judgement(
-                            "something is expected of the "
-                                    + (scenario.programs().isPresent() ? "programs" : "actors"),
-                            Concern.COVERAGE,
-                            Answer.INCONCLUSIVE,
-                            "there are no expectations; add a custom invariant, goal or observation"
-                                    + " under expect"));
-        }
-        trace.all(StrayThread.class)
-                .findFirst()
-                .ifPresent(stray ->
-                        judgements.add(
-                                new Judgement(
-                                        "all threads are part of the run",
-                                        Concern.COVERAGE,
-                                        Answer.INCONCLUSIVE,
-                                        stray.place()
-                                                + " starts a thread outside the simulation, which"
-                                                + " cannot be observed; write the actor as a"
-                                                + " Program")));
-        if (planned > 0) {
-            long taken =
-                    trace.all(FaultTookEffect.class).map(FaultTookEffect::fault).distinct().count();
-            judgements.add(
-                    new Judgement(
-                            "faults took effect",
-                            Concern.COVERAGE,
-                            taken > 0 ? Answer.HELD : Answer.INCONCLUSIVE,
-                            taken
-                                    + " of "
-                                    + planned
-                                    + howOften(trace)
-                                    + outlasting(trace)
-                                            .map(healed -> "; " + lasting(healed))
-                                            .orElse("")
-                                    + (taken < planned && isComplete(outcome)
-                                            ? new IneffectiveFaults(scenario, without, trace)
-                                                    .reasons()
-                                            : "")));
-        } else if (scenario.script().isEmpty() && isNothingExpected) {
-            judgements.add(
-                    new Judgement(
-                            "something was put to the test",
-                            Concern.COVERAGE,
-                            Answer.INCONCLUSIVE,
-                            "the scenario has no faults, script or expectations, so the run tests"
-                                    + " nothing"));
-        }
-    }
-
-    /// As in `, 17 of 20 times, 2 skipped by the budget`, so far as there is something to say.
-    private static String howOften(Trace trace) {
-        long struck = trace.all(FaultInjected.class).count();
-        long skipped = trace.all(FaultSkipped.class).count();
-        boolean again = trace.all(FaultInjected.class).anyMatch(fault -> fault.occurrence() > 1);
-        return (again
-                        ? ", "
-                                + trace.all(FaultTookEffect.class).count()
-                                + " of "
-                                + Quantity.count(struck, "time")
-                        : "")
-                + (skipped > 0 ? ", " + skipped + " skipped by the budget" : "");
+        return Mandates.watch(course, rules(), InvariantCheck.watched(scenario.expect()));
     }
 
     private boolean hasPartitions() {
         return scenario.topology().partitions() > 0;
-    }
-
-    private boolean isNothingExpected() {
-        return scenario.expect().isEmpty() && scenario.thresholds().isEmpty();
-    }
-
-    private boolean isComplete(Outcome outcome) {
-        return !outcome.clock().isBefore(scenario.phases().end());
-    }
-
-    /// Puts the reason for an early end first, where it becomes the headline of the summary.
-    static void explainEarlyEnd(List<Judgement> judgements, String reason) {
-        for (var check : List.copyOf(judgements)) {
-            if (check.name().equals(COMPLETED) && check.witness().isEmpty()) {
-                judgements.remove(check);
-                judgements.addFirst(Changed.in(check, "finding", reason));
-            }
-        }
-    }
-
-    private void completion(Outcome outcome, List<String> failed, List<Judgement> judgements) {
-        if (!isComplete(outcome)) {
-            judgements.add(
-                    new Judgement(
-                            COMPLETED,
-                            Concern.COMPLETION,
-                            Answer.INCONCLUSIVE,
-                            !failed.isEmpty()
-                                    ? "aborted at %s because a threshold failed: %s"
-                                            .formatted(outcome.clock(), String.join(", ", failed))
-                                    : outcome.ending() == Outcome.Ending.BUDGET
-                                            ? "the limit of "
-                                                    + Quantity.count(
-                                                            scenario.limits().events(), "event")
-                                                    + " was reached at "
-                                                    + outcome.clock()
-                                            : "the run ended at " + outcome.clock()));
-        }
     }
 }

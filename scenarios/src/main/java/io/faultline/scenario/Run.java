@@ -2,21 +2,23 @@ package io.faultline.scenario;
 
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimulationException;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
-import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.execution.Inspection;
-import io.faultline.scenario.execution.MemoryWatch;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.execution.SimulationOutput;
+import io.faultline.scenario.judge.Checks;
 import io.faultline.scenario.judge.FalseStart;
-import io.faultline.scenario.judge.Limitation;
+import io.faultline.scenario.judge.FinishedRun;
 import io.faultline.scenario.judge.ProgressJudge;
+import io.faultline.scenario.judge.UnexpectedFindings;
 import io.faultline.scenario.worker.Running;
 
 import java.io.IOException;
@@ -26,15 +28,14 @@ import java.util.Set;
 
 /// A scenario and what became of it.
 ///
-/// A [Runner] executes the simulation, and [Judge] checks its trace.
+/// A [Runner] executes the simulation, and [Checks] judges its trace.
 ///
 /// @param result what was observed and measured, and the verdict
 /// @param remains what the simulation left behind
 public record Run(Result result, SimulationOutput remains) {
 
-    /// The name of the judgement on a run that was ended early since memory was full. Campaigns
-    /// call a run by that of its open judgements whose name comes first, which is to be this one.
-    public static final String FITS_INTO_MEMORY = "a run fits into memory";
+    /// The name of the judgement on a run that was ended early since memory was full.
+    public static final String FITS_INTO_MEMORY = CheckKind.MEMORY.id().name();
 
     /// An observer of a run.
     @FunctionalInterface
@@ -162,7 +163,7 @@ public record Run(Result result, SimulationOutput remains) {
     /// far as that needs most of it.
     static Run judged(Scenario planned, Options options, SimulationOutput remains) {
         var scenario = planned.asRun(remains.trace());
-        var judge = new Judge(scenario, options.alteration().without());
+        var judge = new Judge(scenario);
         var trace = remains.trace();
         var outcome = remains.outcome();
         var course = new Course(Authority.inCharge(trace), Judge.servers(scenario));
@@ -173,24 +174,27 @@ public record Run(Result result, SimulationOutput remains) {
         var measurements = measuring.found();
         var impact = judge.impact(history);
         var findings = judge.diagnose(history, impact);
-        var progress = ProgressJudge.of(scenario, trace, course.clientHistory(), outcome.clock());
-        var judgements =
-                judge.judge(
-                        trace,
-                        outcome,
+        var clients = course.clientHistory();
+        var falseStart =
+                trace.has(ProgramObserved.class)
+                        ? FalseStart.in(trace, scenario.expect().observed())
+                        : Optional.<FalseStart>empty();
+        var progress =
+                falseStart.isPresent()
+                        ? Optional.<ProgressJudge>empty()
+                        : ProgressJudge.of(scenario, trace, clients, outcome.clock());
+        var finished =
+                new FinishedRun(
+                        scenario,
+                        options.alteration().without(),
+                        remains,
                         history,
                         mandates,
                         findings,
                         measurements,
-                        remains.failed(),
-                        course.clientHistory(),
+                        clients,
+                        falseStart,
                         progress);
-        remains.flood().ifPresent(exceeded -> Judge.explainEarlyEnd(judgements, exceeded));
-        remains.memory()
-                .ifPresent(
-                        shortage -> MemoryWatch.explain(judgements, outcome, scenario, shortage));
-        Limitation.of(trace, remains.refusal(), outcome.clock(), judgements)
-                .ifPresent(limitation -> limitation.applyTo(judgements));
         var result =
                 new Result(
                         scenario.name(),
@@ -202,8 +206,8 @@ public record Run(Result result, SimulationOutput remains) {
                         measurements,
                         judge.ownMetrics(),
                         findings,
-                        judge.found(mandates, outcome, findings, progress),
-                        new Verdict(judgements),
+                        new UnexpectedFindings(finished).reported(),
+                        Checks.verdict(finished),
                         Judge.DEFINITIONS,
                         scenario.topology().places(),
                         remains.partings(),
@@ -213,7 +217,7 @@ public record Run(Result result, SimulationOutput remains) {
                         scenario.roles(),
                         remains.diskLosses(),
                         remains.dumps(),
-                        course.clientHistory());
+                        clients);
         return new Run(result, remains);
     }
 
@@ -235,13 +239,9 @@ public record Run(Result result, SimulationOutput remains) {
     /// The check that names what Faultline does not simulate, if that left the run inconclusive.
     public Optional<Judgement> limitation() {
         var verdict = result.verdict();
-        return Limitation.of(
-                        remains.trace(),
-                        remains.refusal(),
-                        remains.outcome().clock(),
-                        verdict.judgements())
-                .map(Limitation::check)
-                .filter(verdict.judgements()::contains)
+        return verdict.judgements().stream()
+                .findFirst()
+                .filter(it -> it.check().kind().isLimitation() && it.answer() != Answer.HELD)
                 .filter(_ -> verdict.answer() == Answer.INCONCLUSIVE);
     }
 

@@ -6,6 +6,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.course.Authority;
 import io.faultline.report.text.Kinds;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -139,11 +140,11 @@ public sealed interface Diagnosis
     /// @param label the kind, or one of its varieties
     /// @param findings what was found in the run
     default Judgement never(String label, List<Finding> findings, History history) {
-        var name = "never " + label;
+        var check = CheckKind.NEVER.of(label);
         return first(label, findings)
                 .map(found ->
                         new Judgement(
-                                name,
+                                check,
                                 concern().orElseThrow(),
                                 found.isCertain() ? Answer.VIOLATED : Answer.INCONCLUSIVE,
                                 (found.isCertain() ? "" : "suspected ")
@@ -156,9 +157,9 @@ public sealed interface Diagnosis
                     var search = searched(history);
                     return search.isNowhere()
                             ? new Judgement(
-                                    name, Concern.COVERAGE, Answer.INCONCLUSIVE, search.toString())
+                                    check, Concern.COVERAGE, Answer.INCONCLUSIVE, search.toString())
                             : new Judgement(
-                                    name, concern().orElseThrow(), Answer.HELD, search.toString());
+                                    check, concern().orElseThrow(), Answer.HELD, search.toString());
                 });
     }
 
@@ -168,7 +169,7 @@ public sealed interface Diagnosis
     default Judgement sometimes(String label, List<Finding> findings) {
         var first = first(label, findings).filter(Finding::isCertain);
         return new Judgement(
-                "sometimes " + label,
+                CheckKind.SOMETIMES.of(label),
                 Concern.COVERAGE,
                 first.isPresent() ? Answer.HELD : Answer.INCONCLUSIVE,
                 first.map(found -> "from " + found.from() + ": " + found.sentence())

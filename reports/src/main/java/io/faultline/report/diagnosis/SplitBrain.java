@@ -9,10 +9,12 @@ import io.faultline.model.observation.ElectionObserved;
 import io.faultline.model.observation.ElectionObserved.LeaderElected;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.report.course.Course;
+import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Pretenders.Clash;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -206,7 +208,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
             return Diagnosis.super.never(label, findings, history);
         }
         return new Judgement(
-                "never " + label,
+                CheckKind.NEVER.of(label),
                 Concern.COVERAGE,
                 Answer.INCONCLUSIVE,
                 Sought.nowhere("no client was served; add a workload or topology.buckets")

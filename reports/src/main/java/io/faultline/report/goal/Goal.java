@@ -7,6 +7,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.course.Authority;
 import io.faultline.report.text.Kinds;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
@@ -100,6 +101,6 @@ public sealed interface Goal
     }
 
     private Judgement judgement(Answer answer, String finding) {
-        return new Judgement("eventually " + name(), Concern.LIVENESS, answer, finding);
+        return new Judgement(CheckKind.EVENTUALLY.of(name()), Concern.LIVENESS, answer, finding);
     }
 }

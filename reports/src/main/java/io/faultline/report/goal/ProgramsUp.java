@@ -60,11 +60,10 @@ public record ProgramsUp() implements Goal {
         var state = State.after(trace);
         return judgement.answer() == Answer.HELD || state.lacking().isEmpty()
                 ? judgement
-                : new Judgement(
-                        judgement.name(),
-                        judgement.concern(),
-                        judgement.answer(),
-                        judgement.finding() + ": " + String.join(", ", state.lacking()));
+                : judgement
+                        .withFinding(
+                                judgement.finding() + ": " + String.join(", ", state.lacking()))
+                        .about(state.failed());
     }
 
     /// What runs at a point of the trace, and what did before the first fault.
@@ -119,6 +118,14 @@ public record ProgramsUp() implements Goal {
             var copy = new TreeMap<String, SortedSet<Integer>>();
             running.forEach((name, ports) -> copy.put(name, new TreeSet<>(ports)));
             return copy;
+        }
+
+        /// The programs that should be running, and are down or hang.
+        List<String> failed() {
+            return before.orElse(running).keySet().stream()
+                    .filter(name -> exited.getOrDefault(name, -1) != 0)
+                    .filter(name -> !running.containsKey(name) || hung.containsKey(name))
+                    .toList();
         }
 
         /// What is not as it was, for people.

@@ -88,7 +88,7 @@ public record ThroughputRestored() implements Goal {
     }
 
     private static Judgement changed(Judgement judgement, Answer answer, String finding) {
-        return new Judgement(judgement.name(), judgement.concern(), answer, finding);
+        return new Judgement(judgement.check(), judgement.concern(), answer, finding);
     }
 
     private static Shortfall shortfall(Throughput throughput, Aftermath aftermath) {

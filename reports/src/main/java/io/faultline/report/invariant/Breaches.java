@@ -1,11 +1,13 @@
 package io.faultline.report.invariant;
 
 import io.faultline.kernel.Trace;
+import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.verdict.Answer;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The places where an invariant does not hold, as they are found.
@@ -15,6 +17,7 @@ public final class Breaches {
     private Supplier<List<Violation>> whole = List::of;
     private Answer answer = Answer.HELD;
     private String finding;
+    private Optional<Anomaly> anomaly = Optional.empty();
 
     /// An observation breaks it.
     ///
@@ -34,6 +37,15 @@ public final class Breaches {
     void orElse(Answer answer, String finding) {
         this.answer = answer;
         this.finding = finding;
+    }
+
+    /// The first of them is an anomaly in the client history.
+    void beginWith(Anomaly first) {
+        anomaly = Optional.of(first);
+    }
+
+    Optional<Anomaly> anomaly() {
+        return anomaly;
     }
 
     /// In order of the trace.

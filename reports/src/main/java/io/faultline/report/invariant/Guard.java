@@ -59,6 +59,7 @@ record Guard(
                     breaches.orElse(
                             outcome.isConclusive() ? Answer.HELD : Answer.INCONCLUSIVE,
                             outcome.finding());
+                    outcome.anomalies().stream().findFirst().ifPresent(breaches::beginWith);
                     return outcome.anomalies().stream()
                             .map(it -> new Violation(trace.get(it.entry()), it.sentence()))
                             .toList();

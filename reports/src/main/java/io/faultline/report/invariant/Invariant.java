@@ -6,6 +6,7 @@ import io.faultline.report.course.Course;
 import io.faultline.report.text.Kinds;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -78,17 +79,23 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
         if (violations.isEmpty()) {
             var breaches = mandates.breaches(this);
             return new Judgement(
-                    key(),
+                    CheckKind.INVARIANT.of(key()),
                     breaches.answer() == Answer.HELD ? Concern.SAFETY : Concern.COVERAGE,
                     breaches.answer(),
                     breaches.finding("checked " + Quantity.count(trace.size(), "observation")));
         }
-        return new Judgement(
-                key(),
-                Concern.SAFETY,
-                Answer.VIOLATED,
-                sentence(violations, trace),
-                OptionalInt.of(violations.getFirst().entry()));
+        return withAnomaly(
+                new Judgement(
+                        CheckKind.INVARIANT.of(key()),
+                        Concern.SAFETY,
+                        Answer.VIOLATED,
+                        sentence(violations, trace),
+                        OptionalInt.of(violations.getFirst().entry())),
+                mandates);
+    }
+
+    private Judgement withAnomaly(Judgement judgement, Mandates mandates) {
+        return mandates.breaches(this).anomaly().map(judgement::showing).orElse(judgement);
     }
 
     /// What is wrong, and whose belief or decision it is if several controllers judge.
@@ -104,20 +111,23 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     /// Judges a run that is there to show the breach of a promise, and shows nothing without it.
     default Judgement judgeBroken(Mandates mandates) {
         var violations = mandates.violations(this);
-        return new Judgement(
-                "breaks " + key(),
-                Concern.COVERAGE,
-                violations.isEmpty() ? Answer.INCONCLUSIVE : Answer.HELD,
-                violations.isEmpty()
-                        ? "the guarantee held, so the run did not show the expected violation"
-                        : times(violations));
+        var judgement =
+                new Judgement(
+                        CheckKind.BREAKS.of(key()),
+                        Concern.COVERAGE,
+                        violations.isEmpty() ? Answer.INCONCLUSIVE : Answer.HELD,
+                        violations.isEmpty()
+                                ? "the guarantee held, so the run did not show the expected"
+                                        + " violation"
+                                : times(violations));
+        return violations.isEmpty() ? judgement : withAnomaly(judgement, mandates);
     }
 
     /// Judges a run in which the breach of a promise is neither wanted nor held against it.
     default Judgement judgeTolerated(Mandates mandates) {
         var violations = mandates.violations(this);
         return new Judgement(
-                "tolerates " + key(),
+                CheckKind.TOLERATES.of(key()),
                 Concern.SAFETY,
                 Answer.HELD,
                 violations.isEmpty() ? "the guarantee held" : times(violations));

@@ -10,14 +10,14 @@ import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
-import io.faultline.report.invariant.history.ClientHistory;
-import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.program.Evidence.Fault;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.Evidence.Operation;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
@@ -42,8 +42,8 @@ final class EvidenceSearch {
     private static final int CONCURRENT_FAULTS = 3;
     private static final int FAULTS = 12;
     private static final int ROLES = 8;
-    private static final String BREAKS = "breaks ";
-    private static final String PROGRAMS_UP = "eventually programs-up";
+
+    private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.of("programs-up");
 
     /// A word that begins with a letter and contains a digit, such as `order-15`.
     private static final Pattern IDENTIFIER =
@@ -52,6 +52,7 @@ final class EvidenceSearch {
     private final ProgramRun run;
     private final Judgement check;
     private final Optional<Anomaly> anomaly;
+    private final Set<String> accused;
     private final Optional<Trace.Entry> witness;
     private final Optional<HostStacks> dump;
     private final SimTime time;
@@ -66,7 +67,8 @@ final class EvidenceSearch {
     private EvidenceSearch(ProgramRun run, Judgement check) {
         this.run = run;
         this.check = check;
-        anomaly = anomaly(check, run.history());
+        anomaly = check.anomaly();
+        accused = check.hosts().stream().filter(run.hosts()::contains).collect(Collectors.toSet());
         witness =
                 anomaly.map(Anomaly::entry)
                         .or(() -> check.witness().stream().boxed().findFirst())
@@ -80,14 +82,8 @@ final class EvidenceSearch {
         mentions = mentions();
         focus = focus();
         mentioned = new MentioningLines(mentions, focus, detection());
-        warnings = new Warnings(firstFault(), time, focus, accused());
+        warnings = new Warnings(firstFault(), time, focus, accused);
         threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
-    }
-
-    /// The hosts that the finding names.
-    private Set<String> accused() {
-        var words = Stream.of(check.finding().split("[^\\p{L}\\p{N}_-]+"));
-        return words.filter(run.hosts()::contains).collect(Collectors.toSet());
     }
 
     static List<Evidence> in(ProgramRun run, Verdict verdict) {
@@ -117,13 +113,8 @@ final class EvidenceSearch {
         return switch (check.answer()) {
             case VIOLATED -> true;
             case INCONCLUSIVE -> check.witness().isPresent();
-            case HELD -> check.name().startsWith(BREAKS);
+            case HELD -> check.is(CheckKind.BREAKS);
         };
-    }
-
-    private static Optional<Anomaly> anomaly(Judgement check, ClientHistory history) {
-        return HistoryCheck.named(check.name().replace(BREAKS, ""))
-                .flatMap(it -> it.check(history).anomalies().stream().findFirst());
     }
 
     /// The thread dump for a check that a hang can fail.
@@ -136,7 +127,7 @@ final class EvidenceSearch {
                 default -> Optional.empty();
             };
         }
-        if (check.name().equals(PROGRAMS_UP)) {
+        if (check.check().equals(PROGRAMS_UP)) {
             return dumps.atDeadline().or(dumps::atEnd);
         }
         return dumps.atEnd().filter(_ -> check.concern() != Concern.THRESHOLD);
@@ -156,7 +147,7 @@ final class EvidenceSearch {
         var missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
         var replicas = Replicas.of(missing, run);
         // If another server has the writes, no crash of a third one explains their absence here.
-        var accused = accused();
+
         Predicate<String> suspect =
                 host -> !replicas.diverged() || accused.isEmpty() || accused.contains(host);
         var related =

@@ -20,8 +20,6 @@ import java.util.TreeMap;
 /// @param unnamed the calls in the code whose message is computed at run time
 public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
 
-    private static final String NAME = "assertions";
-
     public Assertions {
         known = List.copyOf(known);
         unnamed = List.copyOf(unnamed);
@@ -71,7 +69,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
             if (call.demand.mustBeReached() && !mayBeReached(call, records)) {
                 judgements.add(
                         new Judgement(
-                                call.toString(),
+                                CheckKind.ASSERTION.of(call.toString()),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 "no program reached the assertion, whose message is not a"
@@ -81,7 +79,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         if (holding > 0) {
             judgements.add(
                     new Judgement(
-                            NAME,
+                            CheckKind.OTHER_ASSERTIONS.id(),
                             Concern.SAFETY,
                             Answer.HELD,
                             Quantity.count(holding, "assertion") + " held in program code"));
@@ -137,22 +135,23 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
             var entry = record.failed;
             return Optional.of(
                     new Judgement(
-                            assertion.getKey().toString(),
-                            Concern.SAFETY,
-                            Answer.VIOLATED,
-                            "%s %s at %s"
-                                    .formatted(
-                                            entry.actor(),
-                                            demand == Demand.UNREACHABLE
-                                                    ? "reached the assertion"
-                                                    : "failed the assertion",
-                                            entry.time()),
-                            OptionalInt.of(entry.index())));
+                                    CheckKind.ASSERTION.of(assertion.getKey().toString()),
+                                    Concern.SAFETY,
+                                    Answer.VIOLATED,
+                                    "%s %s at %s"
+                                            .formatted(
+                                                    entry.actor(),
+                                                    demand == Demand.UNREACHABLE
+                                                            ? "reached the assertion"
+                                                            : "failed the assertion",
+                                                    entry.time()),
+                                    OptionalInt.of(entry.index()))
+                            .about(List.of(entry.actor())));
         }
         return record.held == null && demand.mustBeReached()
                 ? Optional.of(
                         new Judgement(
-                                assertion.getKey().toString(),
+                                CheckKind.ASSERTION.of(assertion.getKey().toString()),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 record.failed == null

@@ -96,19 +96,21 @@ public enum Occurrence {
     public Judgement never(Trace trace) {
         var first = first(trace);
         return new Judgement(
-                "never " + label(),
-                Concern.SAFETY,
-                first.isPresent() ? Answer.VIOLATED : Answer.HELD,
-                first.map(entry -> "at " + entry.time() + ": " + sentence(entry))
-                        .orElse("did not occur"),
-                first.map(entry -> OptionalInt.of(entry.index())).orElse(OptionalInt.empty()));
+                        CheckKind.NEVER.of(label()),
+                        Concern.SAFETY,
+                        first.isPresent() ? Answer.VIOLATED : Answer.HELD,
+                        first.map(entry -> "at " + entry.time() + ": " + sentence(entry))
+                                .orElse("did not occur"),
+                        first.map(entry -> OptionalInt.of(entry.index()))
+                                .orElse(OptionalInt.empty()))
+                .about(first.filter(_ -> isOfPrograms()).map(Trace.Entry::actor).stream().toList());
     }
 
     /// Judges a run that proves nothing unless it comes to pass.
     public Judgement sometimes(Trace trace) {
         var first = first(trace);
         return new Judgement(
-                "sometimes " + label(),
+                CheckKind.SOMETIMES.of(label()),
                 Concern.COVERAGE,
                 first.isPresent() ? Answer.HELD : Answer.INCONCLUSIVE,
                 first.map(entry -> "first at " + entry.time())

@@ -212,7 +212,8 @@ public record Threshold(
     }
 
     private Judgement judgement(Answer answer, String finding) {
-        return new Judgement(toString(), Concern.THRESHOLD, answer, finding);
+        return new Judgement(
+                CheckKind.THRESHOLD.of(toString()), Concern.THRESHOLD, answer, finding);
     }
 
     @Override

@@ -87,7 +87,7 @@ public record Verdict(List<Judgement> judgements) {
     }
 
     private static boolean isFailedAssertion(Judgement judgement) {
-        return judgement.name().equals("never " + Occurrence.ASSERTION_FAILED.label());
+        return judgement.check().equals(CheckKind.NEVER.of(Occurrence.ASSERTION_FAILED.label()));
     }
 
     private boolean any(Answer answer) {

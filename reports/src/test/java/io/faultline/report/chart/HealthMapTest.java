@@ -49,6 +49,7 @@ import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.QuorumLoss;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
@@ -326,7 +327,7 @@ class HealthMapTest {
         int witness = trace.build().size() - 1;
         judgements.add(
                 new Judgement(
-                        "no-false-failure",
+                        CheckKind.INVARIANT.of("no-false-failure"),
                         Concern.SAFETY,
                         Answer.VIOLATED,
                         "it was up",

@@ -18,11 +18,16 @@ import java.util.List;
 
 class VerdictTest {
 
-    private static final Judgement SAFE = new Judgement("safe", SAFETY, HELD, "");
-    private static final Judgement UNSAFE = new Judgement("unsafe", SAFETY, VIOLATED, "");
-    private static final Judgement STUCK = new Judgement("stuck", LIVENESS, VIOLATED, "");
-    private static final Judgement SLOW = new Judgement("slow", THRESHOLD, VIOLATED, "");
-    private static final Judgement OPEN = new Judgement("open", COVERAGE, INCONCLUSIVE, "");
+    private static final Judgement SAFE =
+            new Judgement(CheckKind.INVARIANT.of("safe"), SAFETY, HELD, "");
+    private static final Judgement UNSAFE =
+            new Judgement(CheckKind.INVARIANT.of("unsafe"), SAFETY, VIOLATED, "");
+    private static final Judgement STUCK =
+            new Judgement(CheckKind.INVARIANT.of("stuck"), LIVENESS, VIOLATED, "");
+    private static final Judgement SLOW =
+            new Judgement(CheckKind.INVARIANT.of("slow"), THRESHOLD, VIOLATED, "");
+    private static final Judgement OPEN =
+            new Judgement(CheckKind.INVARIANT.of("open"), COVERAGE, INCONCLUSIVE, "");
 
     @Test
     void gravestViolationDecidesAboutTheExitCode() {
@@ -46,7 +51,7 @@ class VerdictTest {
 
     @Test
     void aFailedAssertionComesBeforeOtherViolations() {
-        var failed = new Judgement("never assertion-failed", SAFETY, VIOLATED, "");
+        var failed = new Judgement(CheckKind.NEVER.of("assertion-failed"), SAFETY, VIOLATED, "");
 
         assertThat(new Verdict(List.of(SAFE, SLOW, UNSAFE, failed)).byUrgency())
                 .containsExactly(failed, UNSAFE, SLOW, SAFE);
@@ -54,7 +59,8 @@ class VerdictTest {
 
     @Test
     void coverageIsNeverViolated() {
-        assertThatThrownBy(() -> new Judgement("faults", COVERAGE, VIOLATED, ""))
+        assertThatThrownBy(() ->
+                        new Judgement(CheckKind.INVARIANT.of("faults"), COVERAGE, VIOLATED, ""))
                 .hasMessageContaining("inconclusive");
     }
 
@@ -64,7 +70,7 @@ class VerdictTest {
 
     @Test
     void aRunThatMayProveNothingEndsWellIfThatIsAllThatIsOpen() {
-        var cut = new Judgement("completed", COMPLETION, INCONCLUSIVE, "");
+        var cut = new Judgement(CheckKind.INVARIANT.of("completed"), COMPLETION, INCONCLUSIVE, "");
 
         assertThat(new Verdict(List.of(SAFE, OPEN)).exitCode()).isEqualTo(2);
         assertThat(new Verdict(List.of(SAFE, OPEN)).exitCodeAllowingVacuous()).isZero();

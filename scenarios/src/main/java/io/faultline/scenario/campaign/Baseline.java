@@ -4,9 +4,10 @@ import io.faultline.kernel.Outcome;
 import io.faultline.model.Changed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
-import io.faultline.scenario.Finding;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
@@ -67,11 +68,11 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
     private static Optional<Judgement> violation(Scenario scenario, Run run) {
         var aboutFaults =
                 scenario.faults().isEmpty()
-                        ? List.<String>of()
+                        ? List.<CheckId>of()
                         : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
-                                .map(Finding::expected)
+                                .map(it -> CheckKind.OBSERVATION.of(it.expected()))
                                 .toList();
-        return observedViolations(run).filter(it -> !aboutFaults.contains(it.name())).findFirst();
+        return observedViolations(run).filter(it -> !aboutFaults.contains(it.check())).findFirst();
     }
 
     private static Stream<Judgement> observedViolations(Run run) {
@@ -93,8 +94,8 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
                                         exit.isPresent()
                                                 ? exitsWithError(exit.get().program(), run)
                                                 : incomplete(run)
-                                                        .map(Judgement::name)
-                                                        .anyMatch(obstacle.name()::equals))
+                                                        .map(Judgement::check)
+                                                        .anyMatch(obstacle.check()::equals))
                                 .isPresent());
     }
 

@@ -15,6 +15,7 @@ import io.faultline.report.metric.Tally;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.guidance.Feedback;
@@ -268,7 +269,7 @@ public record RunRecord(
 
     /// Whether the machine ended the run, which is therefore repeated when its campaign is resumed.
     boolean isProvisional() {
-        return signature.isProvisional() || findings.containsKey(Run.FITS_INTO_MEMORY);
+        return signature.isProvisional() || findings.containsKey(CheckKind.MEMORY.id().name());
     }
 
     /// The exit code of both together: 5 before 70, 1, 3, 4, 2 and 0.

@@ -43,7 +43,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     private Judgement defer(Judgement judgement) {
         return judgement.isVacuous() && runs.containsKey(judgement.name())
                 ? new Judgement(
-                        judgement.name(),
+                        judgement.check(),
                         judgement.concern(),
                         Answer.HELD,
                         "checked across all runs of the search")

@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
@@ -118,7 +119,7 @@ public record Signature(String text) {
     /// was full, or its JVM was killed.
     public boolean isProvisional() {
         return equals(TIMED_OUT)
-                || text.endsWith(": " + Run.FITS_INTO_MEMORY)
+                || text.endsWith(": " + CheckKind.MEMORY.id().name())
                 || text.startsWith("broken down: " + LostJvmException.class.getSimpleName());
     }
 

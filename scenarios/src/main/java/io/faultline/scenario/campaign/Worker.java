@@ -3,6 +3,7 @@ package io.faultline.scenario.campaign;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.Changed;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
@@ -228,7 +229,7 @@ public final class Worker {
 
     private static boolean lackedMemory(Run run) {
         return run.result().verdict().judgements().stream()
-                .anyMatch(judgement -> judgement.name().equals(Run.FITS_INTO_MEMORY));
+                .anyMatch(judgement -> judgement.is(CheckKind.MEMORY));
     }
 
     private static Run.Options options(Task task) {

@@ -4,15 +4,11 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
-import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Judgement;
-import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -71,39 +67,24 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
                 : Optional.empty();
     }
 
-    /// Has the judgements on a run that memory ended begin with that, and with the remedy.
-    public static void explain(
-            List<Judgement> judgements,
-            Outcome outcome,
-            Scenario scenario,
-            SimulationOutput.Shortage shortage) {
+    /// Why memory ended a run, and the remedy.
+    public static String remedy(
+            Outcome outcome, Scenario scenario, SimulationOutput.Shortage shortage) {
         long memory = shortage.heap();
         double done =
                 Math.max(
                         (double) outcome.clock().nanos() / scenario.phases().end().nanos(),
                         (double) outcome.events() / scenario.limits().events());
         long needed = (long) Math.ceil(memory / done / GIGABYTE);
-        var remedy =
-                shortage.cause()
-                        .map(cause ->
-                                "%s, or allow more memory with FAULTLINE_JAVA_OPTS=-Xmx%sg"
-                                        .formatted(cause, (long) Math.ceil(2 * memory / GIGABYTE)));
-        for (var judgement : List.copyOf(judgements)) {
-            if (judgement.concern() == Concern.COMPLETION && judgement.witness().isEmpty()) {
-                judgements.remove(judgement);
-                judgements.addFirst(
-                        new Judgement(
-                                Run.FITS_INTO_MEMORY,
-                                judgement.concern(),
-                                judgement.answer(),
-                                remedy.orElse(
-                                        ("out of memory at %s: allow the %s GB that the full run"
-                                             + " needs with FAULTLINE_JAVA_OPTS=-Xmx%sg, or record"
-                                             + " less, with shorter phases or observe: { messages:"
-                                             + " false }")
-                                                .formatted(outcome.clock(), needed, needed))));
-            }
-        }
+        return shortage.cause()
+                .map(cause ->
+                        "%s, or allow more memory with FAULTLINE_JAVA_OPTS=-Xmx%sg"
+                                .formatted(cause, (long) Math.ceil(2 * memory / GIGABYTE)))
+                .orElse(
+                        ("out of memory at %s: allow the %s GB that the full run needs with"
+                             + " FAULTLINE_JAVA_OPTS=-Xmx%sg, or record less, with shorter phases"
+                             + " or observe: { messages: false }")
+                                .formatted(outcome.clock(), needed, needed));
     }
 
     /// Whether too little of the heap is left for a run to go on.

@@ -14,6 +14,7 @@ import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Part;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tag;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Scenario;
@@ -45,7 +46,8 @@ final class Witness {
                 .flatMap(metric ->
                         metric.getValue().stream()
                                 .map(it -> Threshold.parse(metric.getKey(), it.threshold())))
-                .filter(threshold -> threshold.toString().equals(judgement.name()))
+                .filter(threshold ->
+                        CheckKind.THRESHOLD.of(threshold.toString()).equals(judgement.check()))
                 .findFirst();
     }
 

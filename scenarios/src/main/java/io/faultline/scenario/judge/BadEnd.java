@@ -12,6 +12,7 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Occurrence;
@@ -78,7 +79,7 @@ public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
         return unexpected.values().stream()
                 .map(finding ->
                         new Judgement(
-                                finding.label() + " is expected or forbidden",
+                                CheckKind.SEVERE_FINDING.of(finding.label()),
                                 Concern.LIVENESS,
                                 Answer.INCONCLUSIVE,
                                 "no expectation covers this finding: %s; list it under never, sometimes or tolerates, or add a goal under eventually"

@@ -10,6 +10,7 @@ import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.client.Clients;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks that the declared clients became ready, sent load and read the final state. Otherwise the
 /// run proves nothing, whatever its other checks say.
@@ -59,7 +61,7 @@ final class ClientJudge {
         return lacking(StatusLine.READY)
                 .map(name ->
                         open(
-                                "clients are ready",
+                                CheckKind.CLIENTS_READY,
                                 name,
                                 StatusLine.WAITING,
                                 "; if the service is only slow, raise clients.readyWithin"))
@@ -68,7 +70,7 @@ final class ClientJudge {
                                 .filter(_ -> isComplete)
                                 .map(name ->
                                         open(
-                                                "clients read the final state",
+                                                CheckKind.FINAL_READ,
                                                 name,
                                                 StatusLine.UNREAD,
                                                 "; if the service is only slow to recover, raise"
@@ -91,7 +93,7 @@ final class ClientJudge {
                 .findFirst()
                 .map(name ->
                         new Judgement(
-                                "clients changed the state",
+                                CheckKind.CLIENT_WRITES.id(),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 "%s: no write succeeded after the warm-up; hosts/%s/ has the responses"
@@ -109,23 +111,30 @@ final class ClientJudge {
                 .findFirst();
     }
 
-    private Judgement open(String check, String client, StatusLine failure, String remedy) {
+    private Judgement open(CheckKind check, String client, StatusLine failure, String remedy) {
         var last = Optional.ofNullable(lastLines.get(client).get(failure));
         var reason =
                 last.flatMap(entry -> failure.in(((Printed) entry.what()).line()))
                         .orElse("it was down, or still waiting for a response");
         var exited = exited(client);
         return new Judgement(
-                check,
-                Concern.COMPLETION, // so that allowing vacuous runs does not turn it green
-                Answer.INCONCLUSIVE,
-                client
-                        + ": "
-                        + Printable.of(reason)
-                        + (exited.isEmpty()
-                                ? remedy
-                                : "; " + exited + "; restartAfter restarts a program"),
-                last.map(entry -> OptionalInt.of(entry.index())).orElse(OptionalInt.empty()));
+                        check.id(),
+                        Concern.COMPLETION, // so that allowing vacuous runs does not turn it green
+                        Answer.INCONCLUSIVE,
+                        client
+                                + ": "
+                                + Printable.of(reason)
+                                + (exited.isEmpty()
+                                        ? remedy
+                                        : "; " + exited + "; restartAfter restarts a program"),
+                        last.map(entry -> OptionalInt.of(entry.index()))
+                                .orElse(OptionalInt.empty()))
+                .about(
+                        Stream.concat(
+                                        Stream.of(client),
+                                        clients.clients().get(client).hosts().stream()
+                                                .map(NodeId::name))
+                                .toList());
     }
 
     /// The servers of a client that have ended by themselves.

@@ -9,6 +9,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.ExpectedObservation;
@@ -29,9 +30,6 @@ import java.util.stream.Stream;
 /// @param exit when it ended
 /// @param said the last exception that it printed, and its last line, but for a stack trace
 public record FalseStart(Trace.Entry exit, List<String> said) {
-
-    /// What the judgement is about.
-    public static final String NAME = "programs run until the first fault";
 
     private static final Pattern EXCEPTION =
             Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");
@@ -109,24 +107,13 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
                         said.isEmpty() ? "" : ": " + Printable.of(String.join("; last: ", said)));
     }
 
-    /// An expectation that was missed may have been missed because the program was not there. Only
-    /// a violation that was observed stands.
-    public Judgement excuse(Judgement other) {
-        return other.answer() == Answer.VIOLATED && other.witness().isEmpty()
-                ? new Judgement(
-                        other.name(),
-                        other.concern(),
-                        Answer.INCONCLUSIVE,
-                        "not tested because " + program() + " exited early: " + other.remark())
-                : other;
-    }
-
     public Judgement judgement() {
         return new Judgement(
-                NAME,
-                Concern.COVERAGE,
-                Answer.INCONCLUSIVE,
-                sentence(),
-                OptionalInt.of(exit.index()));
+                        CheckKind.STARTUP.id(),
+                        Concern.COVERAGE,
+                        Answer.INCONCLUSIVE,
+                        sentence(),
+                        OptionalInt.of(exit.index()))
+                .about(List.of(program()));
     }
 }

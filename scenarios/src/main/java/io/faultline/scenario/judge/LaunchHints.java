@@ -1,10 +1,10 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
-import io.faultline.model.Changed;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 
 import java.text.ParsePosition;
@@ -75,8 +75,8 @@ final class LaunchHints {
     private static Optional<String> closedPackage(List<Judgement> judgements, Trace trace) {
         var failed =
                 judgements.stream()
-                        .filter(it -> it.name().equals(FalseStart.NAME))
-                        .map(it -> trace.get(it.witness().orElseThrow()).actor())
+                        .filter(it -> it.is(CheckKind.STARTUP))
+                        .flatMap(it -> it.hosts().stream())
                         .collect(Collectors.toSet());
         if (failed.isEmpty() && !trace.has(UncaughtException.class)) {
             return Optional.empty();
@@ -114,6 +114,6 @@ final class LaunchHints {
     }
 
     private static Judgement withHint(Judgement judgement, String hint) {
-        return Changed.in(judgement, "finding", judgement.finding() + " — " + hint);
+        return judgement.withFinding(judgement.finding() + " — " + hint);
     }
 }

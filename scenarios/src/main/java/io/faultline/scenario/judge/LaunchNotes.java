@@ -5,6 +5,7 @@ import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Programs;
@@ -77,6 +78,6 @@ public record LaunchNotes(Programs programs, Trace trace) {
     }
 
     static Judgement note(String name, String text) {
-        return new Judgement(name, Concern.COVERAGE, Answer.HELD, text);
+        return new Judgement(CheckKind.NOTE.of(name), Concern.COVERAGE, Answer.HELD, text);
     }
 }

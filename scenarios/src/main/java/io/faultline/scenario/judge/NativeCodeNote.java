@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
@@ -32,7 +33,7 @@ public final class NativeCodeNote {
                 ? Optional.empty()
                 : Optional.of(
                         new Judgement(
-                                "native code",
+                                CheckKind.NOTE.of("native code"),
                                 Concern.COVERAGE,
                                 Answer.HELD,
                                 String.join("; ", parts)));

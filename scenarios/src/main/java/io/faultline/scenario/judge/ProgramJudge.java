@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
@@ -8,6 +9,7 @@ import io.faultline.report.Found;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -26,9 +28,14 @@ import java.util.stream.Stream;
 public record ProgramJudge(Scenario scenario, Trace trace) {
 
     /// The results of the checks that do not hold.
-    ///
-    /// @param isComplete whether the run reached its end
-    public List<Judgement> judge(ClientHistory history, boolean isComplete) {
+    static List<Judgement> judge(FinishedRun run) {
+        return run.scenario().programs().isPresent() || run.trace().has(ProgramObserved.class)
+                ? new ProgramJudge(run.scenario(), run.trace())
+                        .failed(run.clients(), run.isComplete())
+                : List.of();
+    }
+
+    private List<Judgement> failed(ClientHistory history, boolean isComplete) {
         var judgements = new ArrayList<Judgement>();
         Stream.of(Occurrence.ASSERTION_FAILED, Occurrence.THREAD_DEADLOCK)
                 .filter(occurrence -> !isNamed(occurrence))
@@ -57,7 +64,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                         && judgement.answer() == Answer.HELD
                         && scenario.programs().filter(it -> !it.hasAssertionsEnabled()).isPresent()
                 ? new Judgement(
-                        judgement.name(),
+                        judgement.check(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         "assert statements are disabled; set programs.enableAssertions: true")
@@ -81,7 +88,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                         first.time(),
                         judgement.finding()
                                 + (more == 0 ? "" : " (and " + Quantity.count(more) + " more)"),
-                        Optional.of("never: [" + occurrence.label() + "]"),
+                        Optional.of(judgement.check()),
                         "tolerates: [" + occurrence.label() + "]",
                         first.index()));
     }
@@ -112,7 +119,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                 .filter(name -> !started.contains(name))
                 .map(name ->
                         new Judgement(
-                                name + " starts",
+                                CheckKind.HOST_STARTS.of(name),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 programs.lateStart(name, scenario.phases())

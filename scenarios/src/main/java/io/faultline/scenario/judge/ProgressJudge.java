@@ -2,6 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.Found;
 import io.faultline.report.invariant.history.ClientCall;
@@ -9,6 +10,7 @@ import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
@@ -29,6 +31,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks that every client that makes calls gets a response within a bound while no fault is
 /// active.
@@ -36,9 +39,6 @@ import java.util.stream.Collectors;
 /// Without `expect.progress`, a wait that the run is too short to decide is reported as a finding.
 /// It makes the run inconclusive only with `--strict`.
 public final class ProgressJudge {
-
-    static final String NAME = "clients make progress";
-    private static final String READS = "reads make progress";
 
     /// A pause between failed calls counts for at most this part of the bound, and a wait that long
     /// which never ends is reported.
@@ -95,13 +95,12 @@ public final class ProgressJudge {
     }
 
     /// The check of a run that ended at a given time; empty if it is off, or if there are no
-    /// programs or one failed to start.
+    /// programs.
     public static Optional<ProgressJudge> of(
             Scenario scenario, Trace trace, ClientHistory history, SimTime end) {
         var expect = scenario.expect();
         return scenario.programs()
                 .filter(_ -> !expect.progress().equals(Optional.of(OptionalLimit.OFF)))
-                .filter(_ -> FalseStart.in(trace, expect.observed()).isEmpty())
                 .map(_ -> new ProgressJudge(scenario, trace, history, end.nanos()));
     }
 
@@ -121,7 +120,7 @@ public final class ProgressJudge {
         }
         return Optional.of(
                 new Judgement(
-                        NAME,
+                        CheckKind.CLIENT_PROGRESS.id(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         doubt.orElse("no call succeeded after a fault while none was active")));
@@ -230,17 +229,34 @@ public final class ProgressJudge {
 
     private Judgement violated(ClientStall stall) {
         return new Judgement(
-                NAME,
-                Concern.LIVENESS,
-                Answer.VIOLATED,
-                "%s (%s: %s): %s%s"
-                        .formatted(
-                                headline(stall),
-                                configured.isPresent() ? "limit" : "default of expect.progress",
-                                Quantity.time(bound(stall).orElseThrow()),
-                                details(stall),
-                                remedy(stall)),
-                OptionalInt.of(witness(stall)));
+                        CheckKind.CLIENT_PROGRESS.id(),
+                        Concern.LIVENESS,
+                        Answer.VIOLATED,
+                        "%s (%s: %s): %s%s"
+                                .formatted(
+                                        headline(stall),
+                                        configured.isPresent()
+                                                ? "limit"
+                                                : "default of expect.progress",
+                                        Quantity.time(bound(stall).orElseThrow()),
+                                        details(stall),
+                                        remedy(stall)),
+                        OptionalInt.of(witness(stall)))
+                .about(
+                        Stream.concat(
+                                        Stream.of(stall.series().client()),
+                                        Stream.concat(
+                                                servers(stall.series().client()),
+                                                disruptions.fatalExits().stream()
+                                                        .map(Trace.Entry::actor)))
+                                .toList());
+    }
+
+    /// The hosts to which a declared client connects.
+    private Stream<String> servers(String client) {
+        return scenario.clients().map(it -> it.clients().get(client)).stream()
+                .flatMap(it -> it.hosts().stream())
+                .map(NodeId::name);
     }
 
     private String remedy(ClientStall stall) {
@@ -332,7 +348,7 @@ public final class ProgressJudge {
                 .max(Comparator.comparingLong(ClientStall::waited))
                 .map(slowest ->
                         new Judgement(
-                                NAME,
+                                CheckKind.CLIENT_PROGRESS.id(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
                                 "longest wait without a fault: %s (%s)%s"
@@ -352,7 +368,7 @@ public final class ProgressJudge {
                 .filter(_ -> doubt(tried).isEmpty())
                 .map(writes ->
                         new Judgement(
-                                READS,
+                                CheckKind.READ_PROGRESS.id(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
                                 "%s began no write after the last fault; set expect.progress to check writes too%s"

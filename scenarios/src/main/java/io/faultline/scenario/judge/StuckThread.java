@@ -6,6 +6,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
@@ -19,8 +20,6 @@ import java.util.OptionalInt;
 ///
 /// @param entry says so
 record StuckThread(Trace.Entry entry) {
-
-    private static final String NAME = "threads of programs get on";
 
     /// The first one of a run.
     static Optional<StuckThread> in(Trace trace) {
@@ -45,11 +44,12 @@ record StuckThread(Trace.Entry entry) {
     Judgement judgement() {
         var thread = (ThreadStuck) entry.what();
         return new Judgement(
-                NAME,
-                Concern.COVERAGE,
-                Answer.INCONCLUSIVE,
-                "thread '%s' of %s %s, until the run ends"
-                        .formatted(thread.thread(), entry.actor(), thread.why()),
-                OptionalInt.of(entry.index()));
+                        CheckKind.THREAD_PROGRESS.id(),
+                        Concern.COVERAGE,
+                        Answer.INCONCLUSIVE,
+                        "thread '%s' of %s %s, until the run ends"
+                                .formatted(thread.thread(), entry.actor(), thread.why()),
+                        OptionalInt.of(entry.index()))
+                .about(List.of(entry.actor()));
     }
 }

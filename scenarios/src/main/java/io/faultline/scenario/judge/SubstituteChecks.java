@@ -3,6 +3,8 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.substitute.Substitute;
@@ -31,7 +33,7 @@ public final class SubstituteChecks {
                 } else if (known != null
                         && known.answer() == Answer.HELD
                         && line.startsWith(substitutes[i].refusal())) {
-                    checks.put(entry.actor(), unsupported(known.name(), line, entry));
+                    checks.put(entry.actor(), unsupported(known.check(), line, entry));
                 }
             }
         }
@@ -47,12 +49,18 @@ public final class SubstituteChecks {
 
     private static Judgement supported(String host, Substitute substitute) {
         return new Judgement(
-                substitute.check(host), Concern.COVERAGE, Answer.HELD, substitute.notice(host));
+                (substitute == Substitute.ROCKSDB
+                                ? CheckKind.SUPPORTED_ROCKSDB_CALLS
+                                : CheckKind.SUPPORTED_REQUESTS)
+                        .of(host),
+                Concern.COVERAGE,
+                Answer.HELD,
+                substitute.notice(host));
     }
 
-    private static Judgement unsupported(String name, String line, Trace.Entry entry) {
+    private static Judgement unsupported(CheckId check, String line, Trace.Entry entry) {
         return new Judgement(
-                name,
+                check,
                 Concern.COMPLETION,
                 Answer.INCONCLUSIVE,
                 line + " (a limitation of Faultline)",

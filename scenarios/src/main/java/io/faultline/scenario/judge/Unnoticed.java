@@ -8,6 +8,7 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
@@ -39,7 +40,7 @@ public record Unnoticed(PartitionId partition, SimTime since) {
     }
 
     /// What never happened in such a run.
-    public Judgement judgement(String expected, SimTime end) {
+    public Judgement judgement(CheckId expected, SimTime end) {
         return new Judgement(
                 expected,
                 Concern.COVERAGE,

@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.Result;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Run;
@@ -88,12 +89,16 @@ public record ExhibitPage(Exhibit exhibit) {
                                         entry.time().isAfter(scenario.phases().start())
                                                 && Kind.name(entry.what()).equals(kind))
                                 .findFirst())
-                .map(entry ->
-                        new Subject(
-                                exhibit.incident().verdict(),
-                                "",
-                                entry.time(),
-                                OptionalInt.of(entry.index())))
+                .flatMap(entry ->
+                        result.verdict().judgements().stream()
+                                .filter(it -> it.name().equals(exhibit.incident().verdict()))
+                                .findFirst()
+                                .map(it ->
+                                        new Subject(
+                                                it.check(),
+                                                "",
+                                                entry.time(),
+                                                OptionalInt.of(entry.index()))))
                 .or(() -> Subject.of(scenario, result));
     }
 
@@ -191,7 +196,7 @@ public record ExhibitPage(Exhibit exhibit) {
                                         judgement.remark());
         return result.verdict().judgements().stream()
                 .filter(judgement -> List.of(answers).contains(judgement.answer()))
-                .filter(judgement -> !judgement.name().startsWith("tolerates "))
+                .filter(judgement -> !judgement.is(CheckKind.TOLERATES))
                 .map(line)
                 .toList();
     }

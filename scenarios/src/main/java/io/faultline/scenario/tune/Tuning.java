@@ -2,14 +2,13 @@ package io.faultline.scenario.tune;
 
 import io.faultline.report.metric.Part;
 import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.compare.Figure;
-import io.faultline.scenario.judge.FalseStart;
-import io.faultline.scenario.judge.Limitation;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.sweep.Influence;
 import io.faultline.scenario.sweep.Influences;
@@ -285,8 +284,8 @@ public final class Tuning implements Planner {
     /// Why a run of programs says nothing about its settings. Its counts are zero, which would
     /// otherwise look ideal.
     private Optional<String> defect(RunRecord record) {
-        for (var check : List.of(Limitation.NAME, FalseStart.NAME)) {
-            var finding = record.findings().get(check);
+        for (var check : List.of(CheckKind.SUPPORTED_FEATURES, CheckKind.STARTUP)) {
+            var finding = record.findings().get(check.id().name());
             if (finding != null) {
                 return Optional.of("with seed %s, %s".formatted(record.seed(), finding));
             }

@@ -3,6 +3,7 @@ package io.faultline.scenario.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
@@ -64,8 +65,17 @@ class SignatureTest {
     void whatIsOpenIsOfNoAccountBesideWhatIsViolated() {
         var open =
                 new Judgement(
-                        "a goal", Concern.LIVENESS, Answer.INCONCLUSIVE, "", OptionalInt.of(3));
-        var violated = new Judgement("a threshold", Concern.THRESHOLD, Answer.VIOLATED, "");
+                        CheckKind.INVARIANT.of("a goal"),
+                        Concern.LIVENESS,
+                        Answer.INCONCLUSIVE,
+                        "",
+                        OptionalInt.of(3));
+        var violated =
+                new Judgement(
+                        CheckKind.INVARIANT.of("a threshold"),
+                        Concern.THRESHOLD,
+                        Answer.VIOLATED,
+                        "");
         assertThat(Signature.first(new Verdict(List.of(open, violated)))).contains(violated);
         assertThat(Signature.first(new Verdict(List.of(open)))).contains(open);
     }

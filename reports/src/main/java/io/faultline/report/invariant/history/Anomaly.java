@@ -2,6 +2,8 @@ package io.faultline.report.invariant.history;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A response that a correct service cannot give.
@@ -10,7 +12,9 @@ import java.util.stream.Stream;
 /// @param sentence names the operations involved
 /// @param calls the trace indices of the invocations of these operations
 /// @param values the values or items that they disagree about
-public record Anomaly(int entry, String sentence, List<Integer> calls, List<String> values) {
+/// @param hosts the servers that these operations asked, or else their clients
+public record Anomaly(
+        int entry, String sentence, List<Integer> calls, List<String> values, Set<String> hosts) {
 
     /// A response that contradicts other calls.
     static Anomaly of(Call call, List<Call> others, String sentence) {
@@ -19,7 +23,15 @@ public record Anomaly(int entry, String sentence, List<Integer> calls, List<Stri
                 call.end(),
                 sentence,
                 calls.stream().map(Call::begin).distinct().toList(),
-                calls.stream().flatMap(it -> it.value().stream()).distinct().toList());
+                calls.stream().flatMap(it -> it.value().stream()).distinct().toList(),
+                hosts(calls));
+    }
+
+    private static Set<String> hosts(List<Call> calls) {
+        var servers = calls.stream().flatMap(Call::servers).collect(Collectors.toSet());
+        return servers.isEmpty()
+                ? calls.stream().map(Call::client).collect(Collectors.toSet())
+                : servers;
     }
 
     /// A call that no order of the other calls explains.

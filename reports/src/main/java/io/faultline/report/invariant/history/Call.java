@@ -5,6 +5,8 @@ import io.faultline.model.history.Operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One operation of a client, from its invocation to its response.
 ///
@@ -30,6 +32,7 @@ record Call(
     static final String FALSE = "false";
 
     private static final int QUOTED = 60;
+    private static final Pattern ADDRESS_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}_-]+");
 
     Call returning(int entry, String response) {
         return new Call(client, id, operation, object, values, begin, entry, response);
@@ -83,6 +86,14 @@ record Call(
                     case LIST, ACQUIRE, RELEASE, SCAN, TRANSFER, BALANCES, TRANSACTION -> "";
                 };
         return Optional.of(value).filter(it -> !it.isEmpty());
+    }
+
+    /// The names in the address that it asked, such as `db1` in `jdbc:h2:tcp://db1/shop`. The
+    /// client chooses the form of the address, so they need not all be hosts.
+    Stream<String> servers() {
+        return is(Operation.LIST) || is(Operation.SCAN) || is(Operation.BALANCES)
+                ? ADDRESS_SEPARATOR.splitAsStream(values.getFirst())
+                : Stream.empty();
     }
 
     /// The items of a snapshot, with duplicates.

@@ -50,7 +50,8 @@ final class Witness {
                     "%s saw '%s', which no call had added"
                             .formatted(stuck.describe(), unwritten.get()),
                     List.of(stuck.begin()),
-                    List.of(unwritten.get()));
+                    List.of(unwritten.get()),
+                    stuck.servers().collect(Collectors.toSet()));
         }
         var listed = Set.copyOf(stuck.items());
         var removed = items(call -> call.mutates() && !call.is(Operation.ADD));

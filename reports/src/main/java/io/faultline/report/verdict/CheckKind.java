@@ -1,0 +1,87 @@
+package io.faultline.report.verdict;
+
+/// What a check is about, and how its name is formed from its key. Results store these names.
+public enum CheckKind {
+
+    /// An invariant or guarantee holds. The key names it, as for the next five kinds.
+    INVARIANT("%s"),
+    BREAKS("breaks %s"),
+    TOLERATES("tolerates %s"),
+    NEVER("never %s"),
+    SOMETIMES("sometimes %s"),
+    EVENTUALLY("eventually %s"),
+
+    /// The key is the metric with its condition.
+    THRESHOLD("%s"),
+
+    /// The key describes an entry of `expect.observed` or `expect.order`.
+    OBSERVATION("%s"),
+
+    /// The key describes an assertion in the code of a program.
+    ASSERTION("%s"),
+
+    /// All invariants that the scenario does not name.
+    OTHER_INVARIANTS("invariants"),
+
+    /// All assertions that held.
+    OTHER_ASSERTIONS("assertions"),
+
+    /// The key is the label of a severe finding with which the run ended.
+    SEVERE_FINDING("%s is expected or forbidden"),
+
+    /// The key is `programs` or `actors`.
+    HAS_EXPECTATIONS("something is expected of the %s"),
+    TESTS_SOMETHING("something was put to the test"),
+    FAULT_EFFECTS("faults took effect"),
+    SIMULATED_THREADS("all threads are part of the run"),
+    COMPLETION("the run was completed"),
+
+    /// A signature takes the name that sorts first, which must be this one.
+    MEMORY("a run fits into memory"),
+    STARTUP("programs run until the first fault"),
+
+    /// The key is a host.
+    HOST_STARTS("%s starts"),
+    THREAD_PROGRESS("threads of programs get on"),
+    CLIENTS_READY("clients are ready"),
+    CLIENT_WRITES("clients changed the state"),
+    FINAL_READ("clients read the final state"),
+    CLIENT_PROGRESS("clients make progress"),
+    READ_PROGRESS("reads make progress"),
+    SUPPORTED_FEATURES("Faultline supports the programs"),
+
+    /// The key is the host of a substitute for a server.
+    SUPPORTED_REQUESTS("%s supports all requests"),
+
+    /// The key is the host of a program that uses the substitute for RocksDB.
+    SUPPORTED_ROCKSDB_CALLS("RocksDB on %s supports all calls"),
+
+    /// The key is the topic.
+    NOTE("%s");
+
+    private final String template;
+
+    CheckKind(String template) {
+        this.template = template;
+    }
+
+    /// The check of a kind that has no key.
+    public CheckId id() {
+        return of("");
+    }
+
+    public CheckId of(String key) {
+        return new CheckId(this, key);
+    }
+
+    /// Whether it fails because Faultline does not simulate something.
+    public boolean isLimitation() {
+        return this == SUPPORTED_FEATURES
+                || this == SUPPORTED_REQUESTS
+                || this == SUPPORTED_ROCKSDB_CALLS;
+    }
+
+    String name(String key) {
+        return template.formatted(key);
+    }
+}

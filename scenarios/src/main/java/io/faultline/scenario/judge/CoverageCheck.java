@@ -1,0 +1,102 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultSkipped;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.program.StrayThread;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks that a run tested something: it has expectations, and its faults took effect.
+final class CoverageCheck implements Check {
+
+    @Override
+    public List<Judgement> judge(FinishedRun run) {
+        var results = new ArrayList<Judgement>();
+        var scenario = run.scenario();
+        boolean expectsNothing =
+                run.expect().isEmpty()
+                        && scenario.thresholds().isEmpty()
+                        && run.assertions().isEmpty();
+        if (expectsNothing && !run.hasShards()) {
+            results.add(
+                    vacuous(
+                            CheckKind.HAS_EXPECTATIONS.of(
+                                    scenario.programs().isPresent() ? "programs" : "actors"),
+                            "there are no expectations; add a custom invariant, goal or observation"
+                                    + " under expect"));
+        }
+        run.trace()
+                .all(StrayThread.class)
+                .findFirst()
+                .ifPresent(stray ->
+                        results.add(
+                                vacuous(
+                                        CheckKind.SIMULATED_THREADS.id(),
+                                        stray.place()
+                                                + " starts a thread outside the simulation, which"
+                                                + " cannot be observed; write the actor as a"
+                                                + " Program")));
+        int planned = scenario.faults().size() - run.omittedFaults().size();
+        if (planned > 0) {
+            results.add(faults(run, planned));
+        } else if (expectsNothing && scenario.script().isEmpty()) {
+            results.add(
+                    vacuous(
+                            CheckKind.TESTS_SOMETHING.id(),
+                            "the scenario has no faults, script or expectations, so the run tests"
+                                    + " nothing"));
+        }
+        return results;
+    }
+
+    private static Judgement vacuous(CheckId check, String finding) {
+        return new Judgement(check, Concern.COVERAGE, Answer.INCONCLUSIVE, finding);
+    }
+
+    private static Judgement faults(FinishedRun run, int planned) {
+        var trace = run.trace();
+        long effective =
+                trace.all(FaultTookEffect.class).map(FaultTookEffect::fault).distinct().count();
+        return new Judgement(
+                CheckKind.FAULT_EFFECTS.id(),
+                Concern.COVERAGE,
+                effective > 0 ? Answer.HELD : Answer.INCONCLUSIVE,
+                effective
+                        + " of "
+                        + planned
+                        + repetitions(trace)
+                        + LateFault.in(run).map(it -> "; " + it.sentence()).orElse("")
+                        + (effective < planned && run.isComplete()
+                                ? new IneffectiveFaults(run.scenario(), run.omittedFaults(), trace)
+                                        .reasons()
+                                : ""));
+    }
+
+    /// For example `, 17 of 20 times, 2 skipped by the budget`; empty if no fault was repeated or
+    /// skipped.
+    private static String repetitions(Trace trace) {
+        var text = new StringBuilder();
+        if (trace.all(FaultInjected.class).anyMatch(fault -> fault.occurrence() > 1)) {
+            text.append(
+                    ", %s of %s"
+                            .formatted(
+                                    trace.all(FaultTookEffect.class).count(),
+                                    Quantity.count(
+                                            trace.all(FaultInjected.class).count(), "time")));
+        }
+        long skipped = trace.all(FaultSkipped.class).count();
+        if (skipped > 0) {
+            text.append(", %s skipped by the budget".formatted(skipped));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,46 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Outcome;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.execution.MemoryWatch;
+
+/// Says why a run ended before the end of its last phase.
+record EarlyEnd(FinishedRun run) {
+
+    /// Whether the programs' output or the memory ran into a limit. Such a cause leads the summary.
+    boolean isExhausted() {
+        return run.output().memory().isPresent() || run.output().flood().isPresent();
+    }
+
+    Judgement judgement() {
+        var output = run.output();
+        return output.memory()
+                .map(shortage ->
+                        open(
+                                CheckKind.MEMORY,
+                                MemoryWatch.remedy(output.outcome(), run.scenario(), shortage)))
+                .orElseGet(() -> open(CheckKind.COMPLETION, output.flood().orElseGet(this::cause)));
+    }
+
+    private static Judgement open(CheckKind kind, String cause) {
+        return new Judgement(kind.id(), Concern.COMPLETION, Answer.INCONCLUSIVE, cause);
+    }
+
+    private String cause() {
+        var failed = run.output().failed();
+        if (!failed.isEmpty()) {
+            return "aborted at %s because a threshold failed: %s"
+                    .formatted(run.end(), String.join(", ", failed));
+        }
+        return run.output().outcome().ending() == Outcome.Ending.BUDGET
+                ? "the limit of %s was reached at %s"
+                        .formatted(
+                                Quantity.count(run.scenario().limits().events(), "event"),
+                                run.end())
+                : "the run ended at " + run.end();
+    }
+}

@@ -1,0 +1,66 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.diagnosis.History;
+import io.faultline.report.invariant.Mandates;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Expectations;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.SimulationOutput;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the checks know of a run.
+///
+/// @param omittedFaults the positions of the faults that were left out
+/// @param history the run, prepared for diagnoses
+/// @param mandates the violations of invariants
+/// @param findings what was diagnosed
+/// @param clients the calls of its clients
+/// @param falseStart the first program that failed before any fault, unless that is expected
+/// @param progress empty if the progress of clients is not checked
+public record FinishedRun(
+        Scenario scenario,
+        Set<Integer> omittedFaults,
+        SimulationOutput output,
+        History history,
+        Mandates mandates,
+        List<Finding> findings,
+        Map<String, Measurement> measurements,
+        ClientHistory clients,
+        Optional<FalseStart> falseStart,
+        Optional<ProgressJudge> progress) {
+
+    Trace trace() {
+        return output.trace();
+    }
+
+    Expectations expect() {
+        return scenario.expect();
+    }
+
+    SimTime end() {
+        return output.outcome().clock();
+    }
+
+    /// Whether it reached the end of its last phase.
+    boolean isComplete() {
+        return !end().isBefore(scenario.phases().end());
+    }
+
+    boolean hasShards() {
+        return scenario.topology().partitions() > 0;
+    }
+
+    /// The results of the assertions in the code of its programs.
+    List<Judgement> assertions() {
+        return scenario.programs().map(it -> it.assertions().judge(trace())).orElse(List.of());
+    }
+}

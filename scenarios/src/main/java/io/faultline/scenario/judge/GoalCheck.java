@@ -1,0 +1,60 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.goal.Aftermath;
+import io.faultline.report.goal.Goal;
+import io.faultline.report.goal.OwnGoal;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Eventually;
+import io.faultline.scenario.format.Own;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks `expect.eventually`.
+final class GoalCheck implements Check {
+
+    @Override
+    public List<Judgement> judge(FinishedRun run) {
+        return run.expect().eventually().stream().map(goal -> judge(goal, run)).toList();
+    }
+
+    private static Judgement judge(Eventually expected, FinishedRun run) {
+        var known = run.history().circumstances();
+        var core = known.core();
+        if (!run.scenario().protocol().quorum().holds(core.size(), core.total())
+                && !core.isWhole()) {
+            return new Judgement(
+                    CheckKind.EVENTUALLY.of(expected.goal()),
+                    Concern.LIVENESS,
+                    Answer.INCONCLUSIVE,
+                    "the remaining shards do not form a quorum, so the goal is not checked: "
+                            + core);
+        }
+        var phases = known.phases();
+        var reasons = new ArrayList<String>();
+        if (expected.within().limit().isEmpty()) {
+            reasons.add(known.sum());
+        }
+        var late = LateFault.in(run);
+        late.map(LateFault::sentence).ifPresent(reasons::add);
+        var from = late.map(LateFault::healed).orElse(phases.quiet());
+        var due = from.plus(expected.within().limit().orElse(known.bound()));
+        if (phases.verifies() && phases.verify().isBefore(due)) {
+            due = phases.verify();
+            reasons.add("the start of the verify phase");
+        }
+        return goal(expected.goal())
+                .judge(
+                        run.trace(),
+                        new Aftermath(core, from, known.end(), known.offered()),
+                        due,
+                        String.join("; ", reasons));
+    }
+
+    private static Goal goal(String name) {
+        return Own.isMeant(name) ? Own.named(OwnGoal.class, name) : Goal.named(name);
+    }
+}

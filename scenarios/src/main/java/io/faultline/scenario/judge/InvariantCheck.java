@@ -1,0 +1,81 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.invariant.Invariant;
+import io.faultline.report.invariant.OwnInvariant;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Expectations;
+import io.faultline.scenario.Expectations.Promised;
+import io.faultline.scenario.format.Own;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks `expect.always`, `expect.breaks`, `expect.tolerates` and the built-in invariants. Those
+/// that hold and that the scenario does not name share one result.
+public final class InvariantCheck implements Check {
+
+    /// The invariants that must be watched while the trace is read.
+    public static List<Invariant> watched(Expectations expect) {
+        var named =
+                Stream.of(expect.always(), expect.breaks(), expect.tolerates())
+                        .flatMap(List::stream)
+                        .collect(Collectors.toSet());
+        return Stream.concat(
+                        Invariant.all().stream()
+                                .filter(it -> it.isImplied() || named.contains(it.key())),
+                        custom(named))
+                .toList();
+    }
+
+    /// Whether a run must satisfy it: every law, and the guarantees that the scenario asks for.
+    static boolean isRequired(Invariant invariant, Expectations expect) {
+        return expect.always().contains(invariant.key())
+                || invariant.isImplied()
+                        && (invariant.isLaw() || expect.promises() == Promised.ALL);
+    }
+
+    private static Stream<OwnInvariant> custom(Collection<String> names) {
+        return names.stream().filter(Own::isMeant).map(name -> Own.named(OwnInvariant.class, name));
+    }
+
+    @Override
+    public List<Judgement> judge(FinishedRun run) {
+        var results = new ArrayList<Judgement>();
+        var expect = run.expect();
+        var mandates = run.mandates();
+        int others = 0;
+        for (var invariant : Invariant.all()) {
+            var name = invariant.key();
+            if (expect.breaks().contains(name)) {
+                results.add(invariant.judgeBroken(mandates));
+            } else if (expect.tolerates().contains(name)) {
+                results.add(invariant.judgeTolerated(mandates));
+            } else if (isRequired(invariant, expect)) {
+                if (expect.always().contains(name) || !mandates.hold(invariant)) {
+                    results.add(invariant.judge(mandates));
+                } else {
+                    others++;
+                }
+            }
+        }
+        custom(expect.always()).forEach(it -> results.add(it.judge(mandates)));
+        custom(expect.breaks()).forEach(it -> results.add(it.judgeBroken(mandates)));
+        custom(expect.tolerates()).forEach(it -> results.add(it.judgeTolerated(mandates)));
+        if (others > 0 && run.hasShards()) {
+            var which = expect.promises() == Promised.ALL ? "other" : "built-in";
+            results.add(
+                    new Judgement(
+                            CheckKind.OTHER_INVARIANTS.id(),
+                            Concern.SAFETY,
+                            Answer.HELD,
+                            others + " " + which + " invariants held"));
+        }
+        return results;
+    }
+}

@@ -1,0 +1,27 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.observation.Observed.FaultHealed;
+
+import java.util.Optional;
+
+/// The last fault of a run, if it outlasted the chaos phase.
+///
+/// @param fault its position in the scenario
+record LateFault(int fault, SimTime healed) {
+
+    static Optional<LateFault> in(FinishedRun run) {
+        var chaosEnds = run.scenario().phases().parts().quiet();
+        LateFault last = null;
+        for (var entry : run.trace().only(FaultHealed.class)) {
+            if (entry.time().isAfter(chaosEnds)) {
+                last = new LateFault(((FaultHealed) entry.what()).fault(), entry.time());
+            }
+        }
+        return Optional.ofNullable(last);
+    }
+
+    String sentence() {
+        return "fault %s lasted until %s, after the end of chaos".formatted(fault, healed);
+    }
+}

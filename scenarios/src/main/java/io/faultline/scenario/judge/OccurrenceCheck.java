@@ -1,0 +1,79 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.diagnosis.Outage;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.Judge;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks `expect.never` and `expect.sometimes`.
+final class OccurrenceCheck implements Check {
+
+    private static final CheckId NO_OUTAGE = CheckKind.NEVER.of(new Outage().name());
+
+    @Override
+    public List<Judgement> judge(FinishedRun run) {
+        var results = new ArrayList<Judgement>();
+        var forbidden = run.expect().never();
+        if (forbidden.contains(Judge.ANYTHING)) {
+            results.addAll(anything(run));
+        }
+        for (var label : forbidden) {
+            if (!label.equals(Judge.ANYTHING)) {
+                results.add(
+                        Diagnosis.named(label)
+                                .map(kind -> kind.never(label, run.findings(), run.history()))
+                                .orElseGet(() -> never(Occurrence.named(label), run)));
+            }
+        }
+        for (var label : run.expect().sometimes()) {
+            results.add(
+                    Diagnosis.named(label)
+                            .map(kind -> kind.sometimes(label, run.findings()))
+                            .orElseGet(() -> Occurrence.named(label).sometimes(run.trace())));
+        }
+        return results;
+    }
+
+    /// Every finding that the scenario does not accept is a violation.
+    private static List<Judgement> anything(FinishedRun run) {
+        var all =
+                new UnexpectedFindings(run)
+                        .unnamed().stream().flatMap(it -> it.forbidden().stream()).toList();
+        // An outage is the symptom of whatever else was found, and that names the failure.
+        var causes = all.stream().filter(it -> !it.check().equals(NO_OUTAGE)).toList();
+        var found = causes.isEmpty() ? all : causes;
+        return found.isEmpty()
+                ? List.of(
+                        new Judgement(
+                                CheckKind.NEVER.of(Judge.ANYTHING),
+                                Concern.SAFETY,
+                                Answer.HELD,
+                                "nothing was found"))
+                : found;
+    }
+
+    /// A reaction to a failure cannot occur in a run that ends before the failure is detected, so
+    /// its absence proves nothing.
+    private static Judgement never(Occurrence occurrence, FinishedRun run) {
+        var scenario = run.scenario();
+        if (occurrence.isOfPrograms()) {
+            return new ProgramJudge(scenario, run.trace()).never(occurrence);
+        }
+        var judgement = occurrence.never(run.trace());
+        return judgement.answer() == Answer.HELD
+                        && occurrence.takesNotice()
+                        && new Supervision(scenario).detectsFailures()
+                ? Unnoticed.in(run.trace())
+                        .map(it -> it.judgement(judgement.check(), scenario.phases().end()))
+                        .orElse(judgement)
+                : judgement;
+    }
+}

@@ -1,0 +1,38 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.model.leadership.Fixed;
+import io.faultline.model.recovery.RecoverySettings.Starts;
+import io.faultline.scenario.Scenario;
+
+/// How a modelled system reacts to a node that is down.
+public record Supervision(Scenario scenario) {
+
+    /// Whether a recovery, an operator or a health check would start the node.
+    public boolean restartsNodes() {
+        return scenario.protocol().healthChecks().isPresent()
+                || detectsFailures()
+                        && (scenario.protocol().recovery().starts() != Starts.NOTHING
+                                || !scenario.script().isEmpty());
+    }
+
+    /// Whether a controller or an operator would detect the failure.
+    boolean detectsFailures() {
+        var protocol = scenario.protocol();
+        return protocol.detector().isPresent()
+                || protocol.barrier().isPresent()
+                || protocol.ghosts().isPresent()
+                || !scenario.script().isEmpty();
+    }
+
+    /// Whether any part would react, if only by electing another leader.
+    public boolean reacts() {
+        var protocol = scenario.protocol();
+        return detectsFailures()
+                || !(protocol.leadership() instanceof Fixed)
+                || protocol.members().isPresent()
+                || protocol.healthChecks().isPresent()
+                || protocol.peers().isPresent()
+                || protocol.lockstep().isPresent()
+                || !protocol.actors().isEmpty();
+    }
+}

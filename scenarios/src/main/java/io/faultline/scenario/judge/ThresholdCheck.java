@@ -1,0 +1,44 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.metric.Frame;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Metrics;
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Threshold;
+import io.faultline.scenario.Judge;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks `thresholds`.
+public final class ThresholdCheck implements Check {
+
+    /// For a count of programs' failed calls, the fraction that tells whether any call ended.
+    public static Optional<Part> errorRate(Part part, Frame frame) {
+        return part.metric() == Metrics.REQUESTS_FAILED && frame.ofPrograms()
+                ? Optional.of(new Part(ProgramMetrics.ERROR_RATE, part.tags()))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<Judgement> judge(FinishedRun run) {
+        var results = new ArrayList<Judgement>();
+        var measurements = run.measurements();
+        for (var threshold : run.scenario().thresholds().entrySet()) {
+            var part = Judge.part(threshold.getKey());
+            // That no call failed proves nothing if there were no calls.
+            var measurement =
+                    errorRate(part, Judge.frame(run.scenario()))
+                            .map(rate -> measurements.get(rate.name()))
+                            .filter(Measurement::isEmpty)
+                            .orElse(measurements.get(part.name()));
+            for (var condition : threshold.getValue()) {
+                results.add(Threshold.parse(part, condition.threshold()).judge(measurement));
+            }
+        }
+        return results;
+    }
+}

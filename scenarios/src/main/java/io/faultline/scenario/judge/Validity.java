@@ -1,0 +1,86 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Judgement;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// All rules by which the result of a check becomes inconclusive, because the run did not test what
+/// the check assumes.
+record Validity(FinishedRun run) {
+
+    /// The results that stand, and the reasons why others do not.
+    List<Judgement> apply(List<Judgement> checked) {
+        var results = new ArrayList<>(checked);
+        run.falseStart().ifPresent(start -> afterFalseStart(start, results));
+        if (!run.isComplete()) {
+            afterEarlyEnd(results);
+        }
+        Limitation.of(run.trace(), run.output().refusal(), run.end(), results)
+                .ifPresent(limitation -> afterLimitation(limitation, results));
+        return results;
+    }
+
+    /// An expected event may be missing only because its program was. An observed violation stands.
+    private void afterFalseStart(FalseStart start, List<Judgement> results) {
+        var settled = settledObservations();
+        results.replaceAll(it ->
+                it.answer() == Answer.VIOLATED
+                                && it.witness().isEmpty()
+                                && !settled.contains(it.check())
+                        ? it.inconclusive(
+                                "not tested because %s exited early: %s"
+                                        .formatted(start.program(), it.remark()))
+                        : it);
+    }
+
+    /// An observed violation stands, but whatever was not observed might still have come.
+    private void afterEarlyEnd(List<Judgement> results) {
+        var settled = settledObservations();
+        run.output().failed().forEach(threshold -> settled.add(CheckKind.THRESHOLD.of(threshold)));
+        results.replaceAll(it ->
+                settled.contains(it.check()) || isFinal(it)
+                        ? it
+                        : it.inconclusive(
+                                "still undecided at %s: %s".formatted(run.end(), it.finding())));
+        var end = new EarlyEnd(run);
+        results.add(end.isExhausted() ? 0 : results.size(), end.judgement());
+    }
+
+    private static boolean isFinal(Judgement result) {
+        return switch (result.concern()) {
+            case SAFETY, LIVENESS ->
+                    result.answer() == Answer.VIOLATED && result.witness().isPresent();
+            case THRESHOLD -> false;
+            case COVERAGE, COMPLETION -> true;
+        };
+    }
+
+    /// From a limitation on, the program did not behave as on a real host. Only earlier violations
+    /// stand, and the limitation leads the summary.
+    private static void afterLimitation(Limitation limitation, List<Judgement> results) {
+        results.removeIf(it -> it.check().equals(limitation.result().check()));
+        results.replaceAll(it ->
+                it.answer() == Answer.VIOLATED && limitation.mayExplain(it)
+                        ? it.inconclusive(
+                                "not tested because Faultline refused an unsupported request at %s: %s"
+                                        .formatted(limitation.time(), it.remark()))
+                        : it);
+        results.addFirst(limitation.result());
+    }
+
+    /// The expected observations whose results could not change after the last valid instant.
+    private Set<CheckId> settledObservations() {
+        var tested = run.falseStart().map(start -> start.exit().time()).orElse(run.end());
+        return run.expect().judge(run.trace(), run.scenario().phases()).stream()
+                .filter(it -> it.isSettled(tested))
+                .map(it -> CheckKind.OBSERVATION.of(it.expected()))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+}
