@@ -23,6 +23,7 @@
     <module>simulation-kernel</module>
     <module>fault-model</module>
     <module>reports</module>
+    <module>scenarios/guest</module>
     <module>scenarios</module>
     <module>scenarios/distribution</module>
     <module>scenarios/distribution/renamed/simulation-kernel</module>
@@ -99,11 +100,20 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
-      <dependency><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId><version>${json-path.version}</version></dependency>
+      <dependency>
+        <groupId>com.jayway.jsonpath</groupId>
+        <artifactId>json-path</artifactId>
+        <version>${json-path.version}</version>
+        <exclusions>
+          <!-- Only for mapping JSON to beans. -->
+          <exclusion><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${typesafe-config.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency>

@@ -22,6 +22,7 @@ class ValidationPartsTest {
                     "simulation-kernel",
                     "fault-model",
                     "reports",
+                    "scenarios/guest",
                     "scenarios",
                     "scenarios/distribution",
                     "docs/examples/libraries");

@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.substitute.Substitute;
 
 import java.io.File;
 import java.io.IOException;
@@ -59,17 +60,17 @@ public final class ServiceClassPath {
 
     private static SortedMap<String, byte[]> read(String directory) throws IOException {
         try {
-            var own =
+            var guest =
                     Path.of(
-                            ServiceKind.class
+                            Substitute.class
                                     .getProtectionDomain()
                                     .getCodeSource()
                                     .getLocation()
                                     .toURI());
-            if (Files.isDirectory(own)) {
-                return read(own, directory);
+            if (Files.isDirectory(guest)) {
+                return read(guest, directory);
             }
-            try (var jar = FileSystems.newFileSystem(own)) {
+            try (var jar = FileSystems.newFileSystem(guest)) {
                 return read(jar.getPath("/"), directory);
             }
         } catch (URISyntaxException e) {
