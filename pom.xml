@@ -21,6 +21,7 @@
     <module>.mvn</module>
     <module>simulation-kernel/weaver</module>
     <module>simulation-kernel</module>
+    <module>fault-model/jvm</module>
     <module>fault-model</module>
     <module>reports</module>
     <module>scenarios/guest</module>
@@ -97,6 +98,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -18,33 +18,11 @@
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- As Maven prints it where it fails. -->
-            <id>Compile the JDK patch and apply it for the tests</id>
-            <phase>process-classes</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.executable}</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>--class-path</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>src/jdk/Compile.java</argument>
-                <argument>${project.build.directory}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- The client API alone, for compiled clients to depend on. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -77,7 +55,7 @@
             <id>programs</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${test.memory} -Xmx2g @target/jdk/options</argLine>
+              <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${test.memory} -Xmx2g @jvm/target/jdk/options</argLine>
               <reportsDirectory>${project.build.directory}/surefire-reports/programs</reportsDirectory>
               <!-- Such a JVM runs one simulation at a time. -->
               <forkCount>2</forkCount>

@@ -17,6 +17,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>

@@ -20,6 +20,7 @@ class ValidationPartsTest {
     private static final List<String> MODULES =
             List.of(
                     "simulation-kernel",
+                    "fault-model/jvm",
                     "fault-model",
                     "reports",
                     "scenarios/guest",

@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.runtime.TransformedClasses;
+import io.faultline.model.runtime.patch.CallRedirector;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -20,15 +21,15 @@ public final class TransformedClassFiles {
     /// @param jdk identifies the patched JDK
     public static synchronized String option(String jdk) throws IOException {
         if (code == null) {
-            code = checksumOfModule();
+            code = checksumOfModule(TransformedClasses.class) + checksumOfModule(CallRedirector.class);
         }
         return TransformedClasses.option(
                 UserCache.folder().resolve("transformed").toAbsolutePath(), jdk + "-" + code);
     }
 
-    /// Covers the whole jar or directory that contains the transforming code.
-    private static String checksumOfModule() throws IOException {
-        var source = TransformedClasses.class.getProtectionDomain().getCodeSource();
+    /// Covers the whole jar or directory that contains a class of the transforming code.
+    private static String checksumOfModule(Class<?> member) throws IOException {
+        var source = member.getProtectionDomain().getCodeSource();
         try {
             var checksum = new CRC32C();
             for (var file :

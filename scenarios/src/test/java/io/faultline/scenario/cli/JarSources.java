@@ -46,7 +46,7 @@ final class JarSources {
             }
         }
         var samples = found.stream().map(it -> CHECKOUT.relativize(it).toString()).toList();
-        assertThat(samples).contains("fault-model/src/jdk/Sample.java", ".mvn/ClassFiles.java");
+        assertThat(samples).contains("fault-model/jvm/src/jdk/Sample.java", ".mvn/ClassFiles.java");
         return samples;
     }
 
