@@ -21,7 +21,9 @@ public final class TransformedClassFiles {
     /// @param jdk identifies the patched JDK
     public static synchronized String option(String jdk) throws IOException {
         if (code == null) {
-            code = checksumOfModule(TransformedClasses.class) + checksumOfModule(CallRedirector.class);
+            code =
+                    checksumOfModule(TransformedClasses.class)
+                            + checksumOfModule(CallRedirector.class);
         }
         return TransformedClasses.option(
                 UserCache.folder().resolve("transformed").toAbsolutePath(), jdk + "-" + code);
