@@ -2,6 +2,9 @@ package io.faultline.scenario;
 
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.program.ProgramCode;
+import io.faultline.scenario.program.ProgramFiles;
+import io.faultline.scenario.program.ProgramLaunch;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -21,10 +24,37 @@ public record ProgramInput(String role, Path place) {
     public static Stream<ProgramInput> of(Scenario scenario) {
         return Stream.concat(
                 classes(OwnCode.places().stream().map(Path::of).toList()),
-                scenario.programs().stream().flatMap(Programs::inputs));
+                scenario.programs().stream().flatMap(ProgramInput::ofPrograms));
     }
 
-    static Stream<ProgramInput> classes(List<Path> places) {
+    private static Stream<ProgramInput> ofPrograms(Programs programs) {
+        return programs.code().stream()
+                .flatMap(code -> ofProgram(code, programs.launch(code.name())));
+    }
+
+    private static Stream<ProgramInput> ofProgram(ProgramCode code, ProgramLaunch launch) {
+        return Stream.of(
+                        code.allVersions().flatMap(ProgramInput::ofVersion),
+                        code.settings().files().flatMap(ProgramFiles::folder).stream()
+                                .map(Path::of)
+                                .map(it -> new ProgramInput("files of " + code.name(), it)),
+                        launch.agentFiles().map(it -> new ProgramInput("classes", it)))
+                .flatMap(inputs -> inputs);
+    }
+
+    private static Stream<ProgramInput> ofVersion(ProgramCode code) {
+        var places = code.givenPlaces();
+        var suffix = code.version().map(" of version %s"::formatted).orElse("");
+        return Stream.of(
+                        code.sourceFiles().map(file -> new ProgramInput("sources", file)),
+                        classes(places),
+                        ProgramLaunch.jarsAround(places)
+                                .map(jar -> new ProgramInput("classes", jar)))
+                .flatMap(inputs -> inputs)
+                .map(input -> new ProgramInput(input.role() + suffix, input.place()));
+    }
+
+    private static Stream<ProgramInput> classes(List<Path> places) {
         return new ClassPath(places)
                 .withManifests().stream().map(it -> new ProgramInput("classes", it));
     }

@@ -1,54 +1,29 @@
 package io.faultline.scenario;
 
-import io.faultline.driver.VariedLoad;
-import io.faultline.jdk.Platform;
-import io.faultline.model.Changed;
 import io.faultline.model.Others;
-import io.faultline.model.Part;
 import io.faultline.model.Setting;
-import io.faultline.model.cluster.NodeId;
-import io.faultline.model.runtime.Executable;
-import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.disk.FileSystemModel;
-import io.faultline.model.runtime.launch.JvmOptions;
-import io.faultline.report.verdict.Assertions;
 import io.faultline.scenario.client.LoadProfile;
-import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.NodeGroups;
-import io.faultline.scenario.program.AssertionCalls;
-import io.faultline.scenario.program.ClassPath;
-import io.faultline.scenario.program.Libraries;
 import io.faultline.scenario.program.Library;
-import io.faultline.scenario.program.MainClass;
-import io.faultline.scenario.program.OwnCode;
-import io.faultline.scenario.program.ProgramDirectories;
-import io.faultline.scenario.program.ProgramFiles;
+import io.faultline.scenario.program.PreparedPrograms;
+import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.ProgramVersion;
-import io.faultline.scenario.program.Project;
-import io.faultline.scenario.program.ServiceClassPath;
-import io.faultline.scenario.program.SourceFile;
+import io.faultline.scenario.program.SharedClassPath;
 import io.faultline.scenario.program.StartDateSetting;
 import io.faultline.scenario.service.ServiceKind;
 
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Programs as they are, each on a machine that is called like it.
+/// The settings of the unmodified programs of a scenario. Nothing here builds or compiles them; see
+/// [ProgramCode].
 public record Programs(
         @Setting(
                         "the class path of the programs, in java's syntax: lib/* means all jars in"
@@ -162,21 +137,8 @@ public record Programs(
     }
 
     /// The settings of a program or host, including those inherited through `like`.
-    ProgramSettings whole(String name) {
+    public ProgramSettings whole(String name) {
         return whole(programOn(name).orElse(name), programs);
-    }
-
-    /// The parts of the system that they are, each with a new folder.
-    public List<Part> parts(Phases phases, long seed) {
-        ProgramDirectories.clear();
-        var beginning =
-                startDate
-                        .map(StartDateSetting::instant)
-                        .orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING));
-        var load =
-                load(phases, seed)
-                        .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
-        return hosts().stream().map(host -> part(host, phases, load)).toList();
     }
 
     /// The load that a seed generates; empty without `varyLoad`.
@@ -189,43 +151,13 @@ public record Programs(
         return programOn(host).flatMap(name -> whole(name).restartAfter()).isPresent();
     }
 
-    private Part part(String name, Phases phases, Optional<String> load) {
-        var settings = whole(name).on(name, hosts(programOn(name).orElseThrow()));
-        var code = launch(name, settings).executable(places(settings));
-        var versions = new LinkedHashMap<String, Executable>();
-        for (var version : settings.versionNames()) {
-            var other = settings.in(version);
-            versions.put(version, launch(name, other).executable(places(other)));
-        }
-        var properties = new LinkedHashMap<>(code.launch().options().properties());
-        properties.putAll(texts(settings.properties()));
-        load.ifPresent(profile -> properties.put(VariedLoad.PROPERTY, profile));
-        return new ProcessSpec(
-                        new NodeId(name),
-                        code.classPath(),
-                        code.main(),
-                        settings.arguments().stream().map(Literal::text).toList(),
-                        properties,
-                        launch(name, settings).environment(),
-                        Optional.of(ProgramDirectories.make(name, settings.files())),
-                        settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
-                        settings.restartAfter(),
-                        isSubstitute(code) ? 0 : preemptEvery.orElse(0),
-                        stepTime,
-                        code.launch(),
-                        settings.nativeLibraries().orElse(List.of()),
-                        fileSystem.orElse(FileSystemModel.LINUX),
-                        Optional.of(Duration.ofNanos(phases.end().nanos())),
-                        versions)
-                .named(name);
+    /// How a program is launched.
+    public ProgramLaunch launch(String name) {
+        return launch(name, whole(name));
     }
 
-    /// A race in one of Faultline's own substitutes would be a false alarm.
-    private static boolean isSubstitute(Executable code) {
-        return code.main().startsWith("io.faultline.substitute.");
-    }
-
-    private ProgramLaunch launch(String name, ProgramSettings settings) {
+    /// How a program or host is launched with other settings, such as those of another version.
+    public ProgramLaunch launch(String name, ProgramSettings settings) {
         return new ProgramLaunch(
                 settings,
                 jvmOptions.filter(_ -> service(name).isEmpty()).orElse(List.of()),
@@ -233,32 +165,10 @@ public record Programs(
                 startDate.map(StartDateSetting::instant));
     }
 
-    /// The JVM options of a program that have no effect.
-    public List<JvmOptions.Ignored> ignoredOptions(String name) {
-        return launch(name, whole(name)).ignored(() -> places(whole(name)));
-    }
-
-    private JvmOptions jvmOptions(String name) {
-        return launch(name, whole(name)).options();
-    }
-
-    /// Why an agent of a program cannot start, if one cannot.
-    ///
-    /// @param version one of its [#versions]; empty for the one that it starts with
-    public Optional<String> agentMistake(String name, Optional<String> version) {
-        var settings = whole(name, version);
-        List<Path> places;
-        try {
-            places = jvmOptions(name).agents().isEmpty() ? null : places(settings);
-        } catch (IllegalArgumentException _) {
-            return Optional.empty(); // which is reported at the option or the class path
-        }
-        return Optional.ofNullable(places).flatMap(launch(name, settings)::agentMistake);
-    }
-
     /// Whether any program executes its `assert` statements.
     public boolean hasAssertionsEnabled() {
-        return programs.keySet().stream().anyMatch(it -> jvmOptions(it).assertions().enablesAny());
+        return programs.keySet().stream()
+                .anyMatch(it -> launch(it).options().assertions().enablesAny());
     }
 
     /// Why a program is not due before the end of the run, if it is not.
@@ -282,16 +192,6 @@ public record Programs(
         return whole(name).starts();
     }
 
-    /// Why libraries are not there, if any is not.
-    public Optional<String> missing() {
-        try {
-            common();
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage());
-        }
-    }
-
     /// The backing service that a program or host runs, if it runs one.
     public Optional<ServiceKind> service(String name) {
         return whole(name).service();
@@ -302,129 +202,26 @@ public record Programs(
         return whole(name).versionNames();
     }
 
-    /// Why the libraries of a program cannot be resolved, if they cannot.
-    ///
-    /// @param version one of its [#versions]; empty for the one that it starts with
-    public Optional<String> missing(String name, Optional<String> version) {
-        try {
-            specified(whole(name, version));
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage());
-        }
+    /// The class path and libraries that the programs share.
+    public SharedClassPath sharedClassPath() {
+        return new SharedClassPath(classPath, libraries);
     }
 
-    /// Why a program cannot begin, as far as that is known before.
-    ///
-    /// @param version one of its [#versions]; empty for the one that it starts with
-    public Optional<String> mistake(String name, Optional<String> version) {
-        if (service(name).isPresent()) {
-            return Optional.empty();
-        }
-        if (source(name, version).map(Path::of).filter(Files::notExists).isPresent()) {
-            return Optional.empty(); // which is said of the file
-        }
-        try {
-            places(whole(name, version));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // which is said of the class path
-        }
-        try {
-            var ready = compiled(name, version);
-            return new MainClass(ready.main().orElseThrow(), places(ready)).mistake();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage()); // It is a source that cannot be compiled.
-        }
+    /// Where the code of each program comes from.
+    public List<ProgramCode> code() {
+        return programs.keySet().stream().map(this::code).toList();
     }
 
-    private ProgramSettings whole(String name, Optional<String> version) {
-        var settings = whole(name);
-        return version.map(it ->
-                        Changed.in(settings, "libraries", Optional.of(libraries(settings))).in(it))
-                .orElse(settings);
+    /// Where the code of a program comes from, in the version that it starts with.
+    public ProgramCode code(String name) {
+        return new ProgramCode(
+                name, Optional.empty(), whole(name), source(name), sharedClassPath());
     }
 
-    /// The version that a program starts with, which has no name, and then its others.
-    public Stream<Optional<String>> allVersions(String name) {
-        return Stream.concat(
-                Stream.of(Optional.empty()), versions(name).stream().map(Optional::of));
-    }
-
-    /// The assertions in their code.
-    public Assertions assertions() {
-        var ready = ready();
-        return AssertionCalls.in(
-                programs.keySet().stream()
-                        .filter(name -> service(name).isEmpty())
-                        .flatMap(name -> allVersions(name).map(it -> ready.whole(name, it)))
-                        .map(ready::places)
-                        .map(ClassPath::new)
-                        .toList());
-    }
-
-    private static Map<String, String> texts(Map<String, Literal> values) {
-        var texts = new LinkedHashMap<String, String>();
-        values.forEach((key, value) -> texts.put(key, value.text()));
-        return texts;
-    }
-
-    private List<Path> places(ProgramSettings settings) {
-        var text = specified(settings).orElseGet(Programs::ofCaller);
-        return ClassPath.of(text, "classPath").places();
-    }
-
-    /// Where the classes of all programs are, with their libraries; nothing if that is not said.
-    private Optional<String> common() {
-        return joined(classPath, libraries);
-    }
-
-    /// The class path that the scenario specifies for a program, with its libraries.
-    private Optional<String> specified(ProgramSettings settings) {
-        if (settings.service().isPresent()) {
-            return settings.service().map(ServiceClassPath::of);
-        }
-
-        return joined(
-                settings.project()
-                        .map(directory -> new Project(Path.of(directory)).module().classPath())
-                        .or(settings::classPath)
-                        .or(this::classPath),
-                libraries(settings));
-    }
-
-    private List<Library> libraries(ProgramSettings settings) {
-        return settings.libraries().orElse(settings.hasOwnCode() ? List.of() : libraries);
-    }
-
-    private static Optional<String> joined(Optional<String> classPath, List<Library> libraries) {
-        return Stream.concat(
-                        classPath.stream(),
-                        libraries.isEmpty()
-                                ? Stream.empty()
-                                : Stream.of(Libraries.of(libraries).classPath()))
-                .reduce((one, other) -> one + File.pathSeparator + other);
-    }
-
-    /// The class path of programs of which none is said: that of own classes, or of the caller,
-    /// such as a test.
-    private static String ofCaller() {
-        var places = OwnCode.places();
-        if (!places.isEmpty()) {
-            return String.join(File.pathSeparator, places);
-        }
-        // The JVM ignores missing entries, such as the conf directory of a Spark executor.
-        var entries = ClassPath.inFull(System.getProperty("java.class.path"), Path.of(""));
-        return Stream.of(entries.split(File.pathSeparator))
-                .filter(entry -> entry.endsWith("*") || new File(entry).exists())
-                .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    /// The same as a JVM starts them: with the jars of their libraries, and sources compiled.
-    public Programs ready() {
-        var ready = new LinkedHashMap<String, ProgramSettings>();
-        programs.keySet().forEach(name -> ready.put(name, compiled(name)));
+    /// The same programs with their code already built. Each then has its own class path.
+    public Programs with(PreparedPrograms prepared) {
         return new Programs(
-                common().or(() -> Optional.of(ofCaller())),
+                Optional.empty(),
                 List.of(),
                 preemptEvery,
                 stepTime,
@@ -433,126 +230,19 @@ public record Programs(
                 startDate,
                 fileSystem,
                 varyLoad,
-                ready);
-    }
-
-    /// The class path that the scenario or the command line gives a program; empty if neither does.
-    private String given(ProgramSettings settings) {
-        return specified(settings)
-                .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
-    }
-
-    /// The jars, sources and files that they are started from.
-    Stream<ProgramInput> inputs() {
-        return programs.keySet().stream().flatMap(this::inputs);
-    }
-
-    private Stream<ProgramInput> inputs(String name) {
-        return Stream.of(
-                        allVersions(name).flatMap(version -> inputs(name, version)),
-                        whole(name).files().flatMap(ProgramFiles::folder).stream()
-                                .map(it -> new ProgramInput("files of " + name, Path.of(it))),
-                        launch(name, whole(name))
-                                .agentFiles()
-                                .map(it -> new ProgramInput("classes", it)))
-                .flatMap(inputs -> inputs);
-    }
-
-    private Stream<ProgramInput> inputs(String name, Optional<String> version) {
-        var classPath = given(whole(name, version));
-        var places = ClassPath.of(classPath, "classPath").places();
-        var suffix = version.map(" of version %s"::formatted).orElse("");
-        return Stream.concat(
-                        source(name, version).stream()
-                                .flatMap(it ->
-                                        new SourceFile(Path.of(it), classPath).used().stream())
-                                .map(file -> new ProgramInput("sources", file)),
-                        Stream.concat(
-                                ProgramInput.classes(places),
-                                ProgramLaunch.jarsAround(places)
-                                        .map(jar -> new ProgramInput("classes", jar))))
-                .map(input -> new ProgramInput(input.role() + suffix, input.place()));
-    }
-
-    /// A program and its versions, each with a main class and a plain class path.
-    private ProgramSettings compiled(String name) {
-        if (service(name).isPresent()) {
-            return whole(name);
-        }
-        var versions = new LinkedHashMap<String, ProgramVersion>();
-        for (var version : versions(name)) {
-            var compiled = compiled(name, Optional.of(version));
-            versions.put(
-                    version,
-                    new ProgramVersion(
-                            compiled.main(),
-                            Optional.empty(),
-                            compiled.classPath(),
-                            Optional.empty()));
-        }
-        return Changed.in(
-                compiled(name, Optional.empty()),
-                "versions",
-                Optional.of(versions).filter(it -> !it.isEmpty()));
-    }
-
-    private ProgramSettings compiled(String name, Optional<String> version) {
-        var settings = whole(name, version);
-        var source =
-                source(name, version)
-                        .map(it -> new SourceFile(Path.of(it), given(settings)).compile());
-        var main =
-                settings.main()
-                        .filter(it -> !isSource(it))
-                        .orElseGet(() -> source.orElseThrow().main());
-        var classPath =
-                source.map(SourceFile.Compiled::classPath)
-                        .or(() -> specified(settings).map(it -> withClients(main, it)))
-                        .orElseGet(Programs::ofCaller);
-        return Changed.in(
-                settings,
-                "main",
-                Optional.of(main),
-                "classPath",
-                Optional.of(classPath),
-                "project",
-                Optional.empty(),
-                "libraries",
-                Optional.empty());
-    }
-
-    /// A build may provide Faultline's Java clients only at compile time.
-    private static String withClients(String main, String classPath) {
-        try {
-            return new MainClass(main, ClassPath.of(classPath, "classPath").places()).lacksClients()
-                    ? classPath + File.pathSeparator + SourceFile.clients()
-                    : classPath;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Optional<String> source(String name, Optional<String> version) {
-        var own =
-                version.map(it -> whole(name).versions().orElseThrow().get(it))
-                        .flatMap(ProgramVersion::main);
-        return own.isPresent() ? own.filter(Programs::isSource) : source(name);
+                prepared.settings());
     }
 
     /// The source of its class, or else of that of a program that it is like: unless it has a class
     /// path of its own, it has those classes, too.
     private Optional<String> source(String name) {
-        var source = whole(name).main().filter(Programs::isSource);
+        var source = whole(name).main().filter(ProgramCode::isSource);
         for (var at = Optional.of(name); source.isEmpty() && at.isPresent(); ) {
             var program = programs.get(at.get());
-            source = program.main().filter(Programs::isSource);
+            source = program.main().filter(ProgramCode::isSource);
             at = program.hasOwnCode() ? Optional.empty() : program.like();
         }
         return source;
-    }
-
-    private static boolean isSource(String main) {
-        return main.endsWith(SourceFile.SUFFIX);
     }
 
     private static ProgramSettings whole(String name, Map<String, ProgramSettings> programs) {

@@ -7,6 +7,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.ProgramRunTest.Talker;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.program.MainClass;
+import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.program.ProgramFiles;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -136,7 +137,8 @@ class ProgramsTest {
                   zk1: { main: Job.java }
                   other: { like: zk1, main: org.acme.Server }
                 """;
-        var ready = read(REST + text).programs().orElseThrow().ready();
+        var programs = read(REST + text).programs().orElseThrow();
+        var ready = programs.with(PreparedPrograms.of(programs.code()));
         assertThat(ready.whole("zk1").main()).contains("Job");
         assertThat(ready.whole("other").main()).contains("org.acme.Server");
         assertThat(ready.whole("other").classPath()).isEqualTo(ready.whole("zk1").classPath());

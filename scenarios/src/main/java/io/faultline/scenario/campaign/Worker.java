@@ -13,6 +13,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.guidance.Feedback;
 import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.worker.Running;
 
 import java.nio.file.Path;
@@ -164,9 +165,8 @@ public final class Worker {
         if (task.search().isEmpty() || scenario.programs().isEmpty()) {
             return RunRecord.of(task, run);
         }
-        var assertions =
-                SearchAssertions.of(
-                        scenario.programs().get().assertions().coverage(run.result().trace()));
+        var programs = PreparedPrograms.of(scenario.programs().get().code());
+        var assertions = SearchAssertions.of(programs.assertions().coverage(run.result().trace()));
         var record =
                 Changed.in(RunRecord.of(task, assertions.defer(run)), "assertions", assertions);
         var trace = run.result().trace();

@@ -14,9 +14,10 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Within;
+import io.faultline.scenario.program.ProgramCode;
+import io.faultline.scenario.program.ProgramLaunch;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Whether the programs of a scenario can start, and what is asked of them can be known.
@@ -47,16 +48,15 @@ final class ProgramChecks extends Checks {
                                 "a scenario with programs must not have shards; remove"
                                         + " 'partitions'"));
         var programs = bindings.at("programs", Programs.class).orElseThrow().value();
-        var missing = programs.missing();
+        var missing = programs.sharedClassPath().missingLibraries();
         missing.ifPresent(mistake ->
                 problems.add(
                         bindings.at("programs.libraries", List.class).orElseThrow().place(),
                         mistake));
         if (missing.isEmpty()) {
-            for (var name : programs.programs().keySet()) {
-                programs.allVersions(name)
-                        .forEach(version -> checkProgram(programs, name, version));
-                checkAgents(programs, name);
+            for (var code : programs.code()) {
+                code.allVersions().forEach(this::checkProgram);
+                checkAgents(code, programs.launch(code.name()));
             }
         }
         checkActors(programs);
@@ -70,9 +70,10 @@ final class ProgramChecks extends Checks {
     }
 
     /// A problem is reported at a setting that causes it, and so only once if it is inherited.
-    private void checkProgram(Programs programs, String name, Optional<String> version) {
-        var path = "programs." + name + version.map(".versions.%s"::formatted).orElse("");
-        var missing = programs.missing(name, version);
+    private void checkProgram(ProgramCode code) {
+        var version = code.version().map(".versions.%s"::formatted).orElse("");
+        var path = "programs." + code.name() + version;
+        var missing = code.missingLibraries();
         var keys =
                 missing.isPresent()
                         ? List.of("libraries", "service")
@@ -81,19 +82,19 @@ final class ProgramChecks extends Checks {
                 .flatMap(key -> bindings.at(path + "." + key, Object.class).stream())
                 .findFirst()
                 .ifPresent(setting ->
-                        missing.or(() -> programs.mistake(name, version))
+                        missing.or(code::mistake)
                                 .ifPresent(problem -> problems.add(setting.place(), problem)));
     }
 
-    private void checkAgents(Programs programs, String name) {
-        var own = "programs." + name;
+    private void checkAgents(ProgramCode code, ProgramLaunch launch) {
+        var own = "programs." + code.name();
         var setting =
                 Stream.of(own + ".jvmOptions", own + ".environment", "programs.jvmOptions", own)
                         .flatMap(path -> bindings.at(path, Object.class).stream())
                         .findFirst()
                         .orElseThrow();
-        programs.allVersions(name)
-                .flatMap(version -> programs.agentMistake(name, version).stream())
+        code.allVersions()
+                .flatMap(version -> version.agentMistake(launch).stream())
                 .forEach(problem -> problems.add(setting.place(), problem));
     }
 

@@ -41,8 +41,8 @@ final class ClientPhases {
         due = scenario.clients().map(_ -> scenario.phases().start());
     }
 
-    /// The processes of the clients. The directories of the last run must have been cleared.
-    List<Part> parts() {
+    /// The processes of the clients.
+    List<Part> parts(ProgramDirectories roots) {
         var parts = new ArrayList<Part>();
         var load = scenario.programs().flatMap(it -> it.load(scenario.phases(), scenario.seed()));
         boolean probes =
@@ -52,7 +52,7 @@ final class ClientPhases {
                 .ifPresent(all ->
                         all.clients()
                                 .forEach((name, client) -> {
-                                    var directory = ProgramDirectories.make(name, Optional.empty());
+                                    var directory = roots.make(name, Optional.empty());
                                     phase.announce(directory);
                                     directories.add(directory);
                                     parts.add(

@@ -22,6 +22,7 @@ import io.faultline.scenario.Alteration.Reroll;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.AbortWatch.Ended;
+import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.worker.Running;
 
 import java.time.Duration;
@@ -190,10 +191,14 @@ public final class InProcessRunner implements Runner {
     private static World prepare(
             Scenario scenario, Alteration alteration, List<Reroll> rerolls, ClientPhases clients) {
         var parts = new ArrayList<>(scenario.protocol().parts());
-        scenario.programs()
-                .ifPresent(programs ->
-                        parts.addAll(programs.parts(scenario.phases(), scenario.seed())));
-        parts.addAll(clients.parts());
+        if (scenario.programs().isPresent()) {
+            var programs = scenario.programs().get();
+            var roots = ProgramDirectories.forNewRun();
+            parts.addAll(
+                    new ProgramProcesses(programs, scenario.phases(), scenario.seed(), roots)
+                            .parts());
+            parts.addAll(clients.parts(roots));
+        }
         scenario.roles().ifPresent(parts::add);
         var world =
                 new World(

@@ -14,6 +14,7 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.worker.Job;
 import io.faultline.scenario.worker.Running;
 import io.faultline.scenario.worker.SpoiledJvmException;
@@ -36,8 +37,8 @@ record RunJob(
     static RunJob of(Scenario scenario, Run.Options options) {
         var whole =
                 scenario.programs()
-                        .map(programs ->
-                                Changed.in(scenario, "programs", Optional.of(programs.ready())))
+                        .map(programs -> programs.with(PreparedPrograms.of(programs.code())))
+                        .map(programs -> Changed.in(scenario, "programs", Optional.of(programs)))
                         .orElse(scenario);
         return new RunJob(
                 ScenarioWriter.write(whole),

@@ -11,6 +11,7 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Expectations;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.SimulationOutput;
+import io.faultline.scenario.program.PreparedPrograms;
 
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,8 @@ public record FinishedRun(
 
     /// The results of the assertions in the code of its programs.
     List<Judgement> assertions() {
-        return scenario.programs().map(it -> it.assertions().judge(trace())).orElse(List.of());
+        return scenario.programs()
+                .map(it -> PreparedPrograms.of(it.code()).assertions().judge(trace()))
+                .orElse(List.of());
     }
 }

@@ -32,8 +32,8 @@ public record LaunchNotes(Programs programs, Trace trace) {
     public void addTo(List<Judgement> judgements) {
         LaunchHints.addTo(judgements, trace);
         var ignored =
-                programs.programs().keySet().stream()
-                        .flatMap(name -> programs.ignoredOptions(name).stream())
+                programs.code().stream()
+                        .flatMap(it -> programs.launch(it.name()).ignored(it::places).stream())
                         .toList();
         if (!ignored.isEmpty()) {
             judgements.add(

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// The folders in which the programs of a run live.
+/// The root directories of the programs and clients of one run.
 ///
-/// Programs run in a JVM that makes one run at a time, so there are no more than those of one run:
-/// the next one empties the place, and the end of the JVM removes it.
+/// A JVM executes one such run at a time. Its directories remain after it, until the next run
+/// begins or the JVM exits.
 public final class ProgramDirectories {
 
     private static final Path PLACE = place();
@@ -29,15 +29,16 @@ public final class ProgramDirectories {
         }
     }
 
-    /// Removes what the last run has left.
-    public static void clear() {
+    /// Deletes the directories of the previous run.
+    public static ProgramDirectories forNewRun() {
         delete(PLACE);
+        return new ProgramDirectories();
     }
 
     /// A new folder.
     ///
     /// @param files what lies in it, beside an empty one for temporary files
-    public static Path make(String program, Optional<ProgramFiles> files) {
+    public Path make(String program, Optional<ProgramFiles> files) {
         var folder = PLACE.resolve(program);
         try {
             Files.createDirectories(folder);

@@ -183,41 +183,6 @@ public record ProgramSettings(
                 Optional.empty());
     }
 
-    /// The settings with which one host starts. Those of a service are the service's own, with the
-    /// user's properties, environment and files on top.
-    ///
-    /// @param hosts all hosts of the program
-    public ProgramSettings on(String host, List<String> hosts) {
-        if (service.isEmpty()) {
-            return this;
-        }
-        var overrides = new LinkedHashMap<String, String>();
-        properties.forEach((key, value) -> overrides.put(key, value.text()));
-        var launch = service.get().launch(host, hosts, overrides);
-        var own =
-                Changed.in(
-                        of(launch.main()),
-                        "classPath",
-                        Optional.of(ServiceClassPath.of(service.get())),
-                        "enableAssertions",
-                        Optional.of(false),
-                        "arguments",
-                        launch.arguments().stream().map(Literal::new).toList(),
-                        "properties",
-                        literals(launch.properties()),
-                        "files",
-                        Optional.of(literals(launch.files()))
-                                .filter(texts -> !texts.isEmpty())
-                                .map(texts -> new ProgramFiles(Optional.empty(), texts)));
-        return Changed.in(this, "service", Optional.empty(), "main", own.main).besides(own);
-    }
-
-    private static Map<String, Literal> literals(Map<String, String> texts) {
-        var literals = new LinkedHashMap<String, Literal>();
-        texts.forEach((key, text) -> literals.put(key, new Literal(text)));
-        return literals;
-    }
-
     /// The names of its other versions.
     public List<String> versionNames() {
         return List.copyOf(versions.orElse(Map.of()).keySet());

@@ -1,0 +1,86 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.driver.VariedLoad;
+import io.faultline.jdk.Platform;
+import io.faultline.model.Part;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.Executable;
+import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.disk.FileSystemModel;
+import io.faultline.scenario.Phases;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.ProgramDirectories;
+import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.ServiceProgram;
+import io.faultline.scenario.program.StartDateSetting;
+import io.faultline.substitute.Substitute;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Turns prepared programs into the processes of one run, one for each host.
+record ProgramProcesses(
+        Programs programs, Phases phases, long seed, ProgramDirectories directories) {
+
+    /// Creates the root directory of each process.
+    List<Part> parts() {
+        var beginning =
+                programs.startDate()
+                        .map(StartDateSetting::instant)
+                        .orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING));
+        var load =
+                programs.load(phases, seed)
+                        .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
+        return programs.hosts().stream().map(host -> part(host, load)).toList();
+    }
+
+    private Part part(String host, Optional<String> load) {
+        var settings = settings(host);
+        var code = executable(host, settings);
+        var versions = new LinkedHashMap<String, Executable>();
+        for (var version : settings.versionNames()) {
+            versions.put(version, executable(host, settings.in(version)));
+        }
+        var properties = new LinkedHashMap<>(code.launch().options().properties());
+        settings.properties().forEach((key, value) -> properties.put(key, value.text()));
+        load.ifPresent(profile -> properties.put(VariedLoad.PROPERTY, profile));
+        return new ProcessSpec(
+                        new NodeId(host),
+                        code.classPath(),
+                        code.main(),
+                        settings.arguments().stream().map(Literal::text).toList(),
+                        properties,
+                        programs.launch(host, settings).environment(),
+                        Optional.of(directories.make(host, settings.files())),
+                        settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
+                        settings.restartAfter(),
+                        isSubstitute(code) ? 0 : programs.preemptEvery().orElse(0),
+                        programs.stepTime(),
+                        code.launch(),
+                        settings.nativeLibraries().orElse(List.of()),
+                        programs.fileSystem().orElse(FileSystemModel.LINUX),
+                        Optional.of(Duration.ofNanos(phases.end().nanos())),
+                        versions)
+                .named(host);
+    }
+
+    private ProgramSettings settings(String host) {
+        var settings = programs.whole(host);
+        var hosts = programs.hosts(programs.programOn(host).orElseThrow());
+        return settings.service().isPresent() ? ServiceProgram.on(host, hosts, settings) : settings;
+    }
+
+    private Executable executable(String host, ProgramSettings settings) {
+        return programs.launch(host, settings)
+                .executable(programs.sharedClassPath().places(settings));
+    }
+
+    /// A race in one of Faultline's own substitutes would be a false alarm.
+    private static boolean isSubstitute(Executable code) {
+        return code.main().startsWith(Substitute.class.getPackageName() + ".");
+    }
+}

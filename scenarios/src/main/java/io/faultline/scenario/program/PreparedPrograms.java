@@ -1,0 +1,64 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.Changed;
+import io.faultline.report.verdict.Assertions;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The programs of a scenario after their libraries are resolved and their code is compiled.
+///
+/// @param settings by program name. Except for services, every version has a main class and a plain
+///   class path
+public record PreparedPrograms(Map<String, ProgramSettings> settings) {
+
+    public PreparedPrograms {
+        settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+    }
+
+    /// Builds whatever is not yet in the cache.
+    ///
+    /// @throws IllegalArgumentException if a program cannot be built
+    public static PreparedPrograms of(List<ProgramCode> programs) {
+        var settings = new LinkedHashMap<String, ProgramSettings>();
+        programs.forEach(code -> settings.put(code.name(), prepare(code)));
+        return new PreparedPrograms(settings);
+    }
+
+    private static ProgramSettings prepare(ProgramCode code) {
+        if (code.settings().service().isPresent()) {
+            return code.settings();
+        }
+        var versions = new LinkedHashMap<String, ProgramVersion>();
+        for (var version : code.settings().versionNames()) {
+            var compiled = code.in(version).compile();
+            versions.put(
+                    version,
+                    new ProgramVersion(
+                            compiled.main(),
+                            Optional.empty(),
+                            compiled.classPath(),
+                            Optional.empty()));
+        }
+        return Changed.in(
+                code.compile(), "versions", Optional.of(versions).filter(it -> !it.isEmpty()));
+    }
+
+    /// The assertions in the code of all versions.
+    public Assertions assertions() {
+        return AssertionCalls.in(
+                settings.values().stream()
+                        .filter(program -> program.service().isEmpty())
+                        .flatMap(PreparedPrograms::allVersions)
+                        .map(it -> ClassPath.of(it.classPath().orElseThrow(), "classPath"))
+                        .toList());
+    }
+
+    private static Stream<ProgramSettings> allVersions(ProgramSettings program) {
+        return Stream.concat(Stream.of(program), program.versionNames().stream().map(program::in));
+    }
+}

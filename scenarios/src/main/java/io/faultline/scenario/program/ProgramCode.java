@@ -1,0 +1,156 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.Changed;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The code of one version of a program. Its libraries are resolved, and its project or source file
+/// is compiled, only when a method needs them.
+///
+/// @param version empty for the one that the program starts with
+/// @param settings including those inherited through `like`
+/// @param source the source file that provides its classes, if one does
+public record ProgramCode(
+        String name,
+        Optional<String> version,
+        ProgramSettings settings,
+        Optional<String> source,
+        SharedClassPath shared) {
+
+    /// Whether the setting `main` names a source file instead of a class.
+    public static boolean isSource(String main) {
+        return main.endsWith(SourceFile.SUFFIX);
+    }
+
+    /// This version, and then those to which it can switch.
+    public Stream<ProgramCode> allVersions() {
+        return Stream.concat(Stream.of(this), settings.versionNames().stream().map(this::in));
+    }
+
+    /// The code of a version to which this one can switch.
+    ProgramCode in(String other) {
+        var main = settings.versions().orElseThrow().get(other).main();
+        return new ProgramCode(
+                name,
+                Optional.of(other),
+                Changed.in(settings, "libraries", Optional.of(shared.libraries(settings)))
+                        .in(other),
+                main.isPresent() ? main.filter(ProgramCode::isSource) : source,
+                shared);
+    }
+
+    /// Its jars and directories, without the classes of its source file.
+    public List<Path> places() {
+        return shared.places(settings);
+    }
+
+    /// The jars and directories that the scenario or the command line names for it.
+    public List<Path> givenPlaces() {
+        return ClassPath.of(givenClassPath(), "classPath").places();
+    }
+
+    /// Its source file and the others that this file uses.
+    public Stream<Path> sourceFiles() {
+        return sourceFile().stream().flatMap(file -> file.used().stream());
+    }
+
+    /// Why its libraries cannot be resolved, if they cannot.
+    public Optional<String> missingLibraries() {
+        try {
+            shared.specified(settings);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /// Why its source file does not compile or its main class cannot start. A missing source file
+    /// and an invalid class path are reported at their own settings instead.
+    public Optional<String> mistake() {
+        if (settings.service().isPresent()
+                || source.map(Path::of).filter(Files::notExists).isPresent()
+                || !hasValidClassPath()) {
+            return Optional.empty();
+        }
+        try {
+            var compiled = compile();
+            return new MainClass(compiled.main().orElseThrow(), shared.places(compiled)).mistake();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /// Why an agent cannot start with this code. Invalid options and an invalid class path are
+    /// reported at their own settings instead.
+    public Optional<String> agentMistake(ProgramLaunch launch) {
+        try {
+            return launch.options().agents().isEmpty()
+                    ? Optional.empty()
+                    : launch.agentMistake(places());
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean hasValidClassPath() {
+        try {
+            places();
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /// Its settings with a main class and a plain class path.
+    ///
+    /// @throws IllegalArgumentException if it cannot be built
+    ProgramSettings compile() {
+        var compiled = sourceFile().map(SourceFile::compile);
+        var main =
+                settings.main()
+                        .filter(it -> !isSource(it))
+                        .orElseGet(() -> compiled.orElseThrow().main());
+        var classPath =
+                compiled.map(SourceFile.Compiled::classPath)
+                        .or(() -> shared.specified(settings).map(it -> withClients(main, it)))
+                        .orElseGet(SharedClassPath::ofCaller);
+        return Changed.in(
+                settings,
+                "main",
+                Optional.of(main),
+                "classPath",
+                Optional.of(classPath),
+                "project",
+                Optional.empty(),
+                "libraries",
+                Optional.empty());
+    }
+
+    private Optional<SourceFile> sourceFile() {
+        return source.map(file -> new SourceFile(Path.of(file), givenClassPath()));
+    }
+
+    /// Empty if neither the scenario nor the command line names one.
+    private String givenClassPath() {
+        return shared.specified(settings)
+                .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
+    }
+
+    /// A build may provide Faultline's Java clients only at compile time.
+    private static String withClients(String main, String classPath) {
+        try {
+            return new MainClass(main, ClassPath.of(classPath, "classPath").places()).lacksClients()
+                    ? classPath + File.pathSeparator + SourceFile.clients()
+                    : classPath;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

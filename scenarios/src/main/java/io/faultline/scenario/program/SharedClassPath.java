@@ -1,0 +1,72 @@
+package io.faultline.scenario.program;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The class path and libraries of the programs that have none of their own. To resolve a program's
+/// class path against them may run Maven or Gradle, and throws [IllegalArgumentException] if that
+/// fails.
+public record SharedClassPath(Optional<String> classPath, List<Library> libraries) {
+
+    /// Why the shared libraries cannot be resolved, if they cannot.
+    public Optional<String> missingLibraries() {
+        try {
+            joined(classPath, libraries);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /// The jars and directories of a program: those that the scenario specifies, or else those of
+    /// the caller.
+    public List<Path> places(ProgramSettings program) {
+        var text = specified(program).orElseGet(SharedClassPath::ofCaller);
+        return ClassPath.of(text, "classPath").places();
+    }
+
+    /// The class path that the scenario specifies for a program, with its libraries.
+    Optional<String> specified(ProgramSettings program) {
+        if (program.service().isPresent()) {
+            return program.service().map(ServiceClassPath::of);
+        }
+        return joined(
+                program.project()
+                        .map(directory -> new Project(Path.of(directory)).module().classPath())
+                        .or(program::classPath)
+                        .or(this::classPath),
+                libraries(program));
+    }
+
+    /// The libraries that apply to a program.
+    List<Library> libraries(ProgramSettings program) {
+        return program.libraries().orElse(program.hasOwnCode() ? List.of() : libraries);
+    }
+
+    private static Optional<String> joined(Optional<String> classPath, List<Library> libraries) {
+        return Stream.concat(
+                        classPath.stream(),
+                        libraries.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(Libraries.of(libraries).classPath()))
+                .reduce((one, other) -> one + File.pathSeparator + other);
+    }
+
+    /// The class path for programs that specify none: that of `--class-path`, or else that of this
+    /// JVM, such as a test's.
+    static String ofCaller() {
+        var places = OwnCode.places();
+        if (!places.isEmpty()) {
+            return String.join(File.pathSeparator, places);
+        }
+        // The JVM ignores missing entries, such as the conf directory of a Spark executor.
+        var entries = ClassPath.inFull(System.getProperty("java.class.path"), Path.of(""));
+        return Stream.of(entries.split(File.pathSeparator))
+                .filter(entry -> entry.endsWith("*") || new File(entry).exists())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+}
