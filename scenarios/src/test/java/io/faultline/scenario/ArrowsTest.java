@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -14,6 +15,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceRule;
+
+import io.faultline.scenario.program.Libraries;
+import io.faultline.scenario.program.ProgramDirectories;
+import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.Project;
+import io.faultline.scenario.program.ServiceClassPath;
+import io.faultline.scenario.program.SourceFile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +115,44 @@ class ArrowsTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + upper + "..")
+                .check(CLASSES);
+    }
+
+    /// A simulated host has no other classes of Faultline on its class path.
+    @ParameterizedTest
+    @CsvSource({"substitute, substitute", "starter, starter", "driver, client"})
+    void guestCodeUsesOnlyWhatItsHostHas(String guest, String available) {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + guest + "..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(ROOT + ".")
+                                .and(
+                                        resideOutsideOfPackages(
+                                                ROOT + guest + "..", ROOT + available + "..")))
+                .check(CLASSES);
+    }
+
+    /// The package is added to `java.base`, where the rest of its module is not visible.
+    @Test
+    void theSystemCallBoundaryUsesOnlyTheJdk() {
+        assertThat(ARROWS).doesNotContainKey("jdk");
+    }
+
+    @Test
+    void programSettingsBuildNothing() {
+        noClasses()
+                .that()
+                .belongToAnyOf(Programs.class, ProgramSettings.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(
+                        Libraries.class,
+                        Project.class,
+                        SourceFile.class,
+                        ServiceClassPath.class,
+                        ProgramDirectories.class)
                 .check(CLASSES);
     }
 
