@@ -57,7 +57,7 @@ class DeclaredClientsTest {
                     "read-your-writes",
                     "convergence");
     private static final List<String> OF_TRANSACTIONS =
-            List.of("read-committed", "snapshot-isolation", "serializable");
+            List.of("read-committed", "snapshot-isolation", "serializable", "strict-serializable");
 
     /// @param tripped the checks that must be violated; the others must hold
     record Case(Flaw flaw, String client, List<String> checks, List<String> tripped) {
@@ -102,13 +102,19 @@ class DeclaredClientsTest {
                 new Case(Flaw.NONE, BANK, List.of("conserved-total")),
                 new Case(Flaw.NO_LOCK, BANK, List.of("conserved-total"), "conserved-total"),
                 new Case(Flaw.NONE, TRANSACTIONS, OF_TRANSACTIONS),
-                new Case(Flaw.SNAPSHOTS, TRANSACTIONS, OF_TRANSACTIONS, "serializable"),
+                new Case(
+                        Flaw.SNAPSHOTS,
+                        TRANSACTIONS,
+                        OF_TRANSACTIONS,
+                        "serializable",
+                        "strict-serializable"),
                 new Case(
                         Flaw.READS_COMMITTED,
                         TRANSACTIONS,
                         OF_TRANSACTIONS,
                         "snapshot-isolation",
-                        "serializable"),
+                        "serializable",
+                        "strict-serializable"),
                 new Case(Flaw.NO_ROLLBACK, TRANSACTIONS, OF_TRANSACTIONS, OF_TRANSACTIONS));
     }
 

@@ -218,6 +218,10 @@ public enum Invariants implements Invariant {
     SERIALIZABLE(
             "`snapshot-isolation` holds, and transactions show no write skew (G2-item)",
             clients(HistoryCheck.SERIALIZABLE)),
+    STRICT_SERIALIZABLE(
+            "`serializable` holds, in an order in which each transaction follows all that returned"
+                    + " before it was invoked",
+            clients(HistoryCheck.STRICT_SERIALIZABLE)),
     ONE_OUTCOME_A_MIGRATION(
             "all shards that take part in a migration reach the same outcome; broken by owners that"
                     + " treat silence as an abort or lose their log",

@@ -318,6 +318,7 @@ class InvariantTest {
                 called(Invariants.READ_COMMITTED, GARBAGE, "transaction d read x > [1]"),
                 called(Invariants.SNAPSHOT_ISOLATION, GARBAGE, "transaction d read x > [1]"),
                 called(Invariants.SERIALIZABLE, GARBAGE, "transaction d read x > [1]"),
+                called(Invariants.STRICT_SERIALIZABLE, GARBAGE, "transaction d read x > [1]"),
                 broken(
                         LINEARIZABLE,
                         "'read x → nothing' (run, call 2) cannot be linearized with 'write x a'"

@@ -87,7 +87,7 @@ final class Delivery {
     }
 
     /// Of the reads of a set, keeps only the last answered list of each server.
-    private static History withLastReads(History history) {
+    static History withLastReads(History history) {
         if (history.type() == History.Type.QUEUE) {
             return history;
         }

@@ -1,44 +1,30 @@
 package io.faultline.report.invariant.history;
 
+import io.faultline.report.invariant.history.Dependency.Relation;
 import io.faultline.report.invariant.history.Digraph.Arc;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 
-/// Adya's direct serialization graph, in which an isolation level forbids certain cycles.
-record DependencyGraph(List<Call> transactions, List<Dependency> dependencies) {
+/// Finds the cycles that an isolation level forbids among the dependencies of transactions.
+///
+/// @param nodes the number of transactions and junctions
+/// @param unread by transaction and list, the first committed append that no read shows
+record DependencyGraph(
+        List<Call> transactions,
+        int nodes,
+        List<Dependency> dependencies,
+        SequencedMap<Integer, Map<String, String>> unread) {
 
-    /// Why one transaction must precede another.
-    enum Relation {
-        /// The second appended after the first.
-        WW,
-        /// The second read an append of the first.
-        WR,
-        /// The first did not see an append of the second.
-        RW
-    }
-
-    /// @param from the position of the transaction that must come first
-    record Dependency(Relation relation, int from, int to, String key, String item) {
-
-        String describe(String first, String second) {
-            return switch (relation) {
-                case WW ->
-                        "%s appended %s to %s after %s's append (ww)"
-                                .formatted(second, item, key, first);
-                case WR ->
-                        "%s read %s's append of %s to %s (wr)".formatted(second, first, item, key);
-                case RW ->
-                        "%s did not see %s's append of %s to %s (rw)"
-                                .formatted(first, second, item, key);
-            };
-        }
-    }
+    /// The number of steps after which no further order of unread appends is derived.
+    private static final int STEPS = 2_000_000;
 
     int size() {
         return dependencies.size();
@@ -46,83 +32,157 @@ record DependencyGraph(List<Call> transactions, List<Dependency> dependencies) {
 
     /// Whether any transaction read what another had written.
     boolean hasRead() {
-        return dependencies.stream().anyMatch(it -> it.relation == Relation.WR);
+        return dependencies.stream().anyMatch(it -> it.is(Relation.WR));
     }
 
-    /// A cycle that a level forbids, of the kind that the weakest level forbids.
+    /// A cycle that a level forbids, preferably of a kind that a weaker level forbids.
     Optional<Anomaly> cycle(IsolationLevel level) {
-        var all = graph(Set.of(Relation.values()));
-        var flow = graph(Set.of(Relation.WW, Relation.WR));
+        var cyclic = with(labels(graph(_ -> true).arcsOnCycles()));
         var cycle =
-                named("G0 (dirty write)", graph(Set.of(Relation.WW)).cycle())
-                        .or(() -> named("G1c (circular information flow)", flow.cycle()));
-        if (level != IsolationLevel.READ_COMMITTED) {
-            cycle =
-                    cycle.or(() ->
-                                    named(
-                                            "G-single (read skew)",
-                                            flow.cycleThrough(all.arcsOnCycles())))
-                            .or(() ->
-                                    named(
-                                            "G-nonadjacent (long fork)",
-                                            withoutAdjacentAntiDependencies().cycle()));
-        }
-        return level == IsolationLevel.SERIALIZABLE
-                ? cycle.or(() -> named("G2-item (write skew)", all.cycle()))
-                : cycle;
+                switch (level) {
+                    case READ_COMMITTED -> cyclic.flowCycle();
+                    case SNAPSHOT_ISOLATION -> cyclic.snapshotCycle().or(cyclic::interference);
+                    case SERIALIZABLE -> cyclic.anyCycle();
+                    case STRICT_SERIALIZABLE ->
+                            cyclic.anyCycle().or(() -> withRealTime().graph(_ -> true).cycle());
+                };
+        return cycle.map(path -> Cycle.of(path, transactions.size()).anomaly(transactions));
     }
 
-    private Digraph<Dependency> graph(Set<Relation> relations) {
-        return new Digraph<>(
-                transactions.size(),
-                dependencies.stream()
-                        .filter(it -> relations.contains(it.relation))
-                        .map(it -> new Arc<>(it.from, it.to, it))
-                        .toList());
+    private DependencyGraph with(List<Dependency> others) {
+        return new DependencyGraph(transactions, nodes, others, unread);
+    }
+
+    private static List<Dependency> labels(List<Arc<Dependency>> arcs) {
+        return arcs.stream().map(Arc::label).toList();
+    }
+
+    private static List<Arc<Dependency>> arcs(
+            List<Dependency> dependencies, Predicate<Dependency> included) {
+        return dependencies.stream()
+                .filter(included)
+                .map(it -> new Arc<>(it.from(), it.to(), it))
+                .toList();
+    }
+
+    private Digraph<Dependency> graph(Predicate<Dependency> included) {
+        return new Digraph<>(nodes, transactions.size(), arcs(dependencies, included));
+    }
+
+    private boolean leavesJunction(Dependency dependency) {
+        return dependency.from() >= transactions.size();
+    }
+
+    /// G0 or G1c.
+    private Optional<List<Dependency>> flowCycle() {
+        return graph(it -> it.is(Relation.WW))
+                .cycle()
+                .or(() -> graph(it -> !it.is(Relation.RW)).cycle());
+    }
+
+    /// Any cycle without adjacent rw edges, preferably one with at most one rw edge.
+    private Optional<List<Dependency>> snapshotCycle() {
+        return flowCycle()
+                .or(() -> {
+                    var forbidden = withoutAdjacentAntiDependencies();
+                    var onCycles = forbidden.arcsOnCycles();
+                    return graph(it -> !it.is(Relation.RW) || leavesJunction(it))
+                            .cycleThrough(arcs(labels(onCycles), it -> it.is(Relation.RW)))
+                            .or(() -> forbidden.cycleThrough(onCycles));
+                });
+    }
+
+    private Optional<List<Dependency>> anyCycle() {
+        return snapshotCycle().or(() -> graph(_ -> true).cycle());
     }
 
     /// Snapshot isolation allows a cycle only if two of its rw edges are adjacent (Cerone and
-    /// Gotsman, *Analysing Snapshot Isolation*, 2016). Here each transaction has a second node,
-    /// which rw edges enter and only other edges leave.
+    /// Gotsman, *Analysing Snapshot Isolation*, 2016). Here transaction n has the node 2n for its
+    /// snapshot and 2n + 1 for its commit, which rw edges enter and only other edges leave.
     private Digraph<Dependency> withoutAdjacentAntiDependencies() {
-        int second = transactions.size();
         var arcs = new ArrayList<Arc<Dependency>>();
         for (var it : dependencies) {
-            if (it.relation == Relation.RW) {
-                arcs.add(new Arc<>(it.from, second + it.to, it));
+            if (it.is(Relation.RW)) {
+                int from = 2 * it.from() + (leavesJunction(it) ? 1 : 0);
+                arcs.add(new Arc<>(from, 2 * it.to() + 1, it));
             } else {
-                arcs.add(new Arc<>(it.from, it.to, it));
-                arcs.add(new Arc<>(second + it.from, it.to, it));
+                arcs.add(new Arc<>(2 * it.from(), 2 * it.to(), it));
+                arcs.add(new Arc<>(2 * it.from() + 1, 2 * it.to(), it));
             }
         }
-        return new Digraph<>(2 * second, arcs);
+        return new Digraph<>(2 * nodes, 2 * transactions.size(), arcs);
     }
 
-    private Optional<Anomaly> named(String kind, Optional<List<Dependency>> cycle) {
-        return cycle.map(edges -> anomaly(kind, edges));
+    /// Under snapshot isolation, two transactions that append to the same list do not overlap. If
+    /// one took its snapshot before the other committed, it therefore appended first, even if no
+    /// read shows either append. Adds such edges until they close a cycle or none is left.
+    private Optional<List<Dependency>> interference() {
+        var known = new ArrayList<>(dependencies);
+        var ordered = new HashSet<List<Integer>>(); // looked up, never iterated
+        long steps = 0;
+        int size = 0;
+        while (known.size() > size && !unread.isEmpty()) {
+            size = known.size();
+            var graph = with(known).withoutAdjacentAntiDependencies();
+            var cycle = graph.cycle();
+            if (cycle.isPresent()) {
+                return cycle;
+            }
+            for (int writer : unread.keySet()) {
+                if (steps + graph.steps() < STEPS) {
+                    for (int node : graph.reachableFrom(2 * writer)) {
+                        impliedOrder(writer, node / 2, ordered).ifPresent(known::add);
+                    }
+                }
+            }
+            steps += graph.steps() + nodes + size;
+        }
+        return Optional.empty();
     }
 
-    private Anomaly anomaly(String kind, List<Dependency> cycle) {
-        var members = cycle.stream().map(Dependency::from).distinct().toList();
-        var calls = members.stream().map(transactions::get).toList();
-        var edges =
-                cycle.stream()
-                        .map(it ->
-                                it.describe(
-                                        "T" + (members.indexOf(it.from) + 1),
-                                        "T" + (members.indexOf(it.to) + 1)))
-                        .collect(Collectors.joining(", "));
-        var names =
-                IntStream.range(0, calls.size())
-                        .mapToObj(i -> "T" + (i + 1) + " is " + calls.get(i).describe())
-                        .collect(Collectors.joining(", "));
-        // Only a transaction with a response can have revealed the cycle.
-        var last =
-                (calls.stream().allMatch(Call::isOpen) ? transactions : calls)
-                        .stream()
-                                .filter(call -> !call.isOpen())
-                                .max(Comparator.comparingInt(Call::end))
-                                .orElseThrow();
-        return Anomaly.of(last, calls, "%s: %s; %s".formatted(kind, edges, names));
+    /// @param ordered the pairs that have an implied order, to which this one is added
+    private Optional<Dependency> impliedOrder(int first, int second, Set<List<Integer>> ordered) {
+        if (first != second) {
+            for (var append : unread.getOrDefault(second, Map.of()).entrySet()) {
+                var key = append.getKey();
+                if (unread.get(first).containsKey(key)
+                        && ordered.add(List.of(Math.min(first, second), Math.max(first, second)))) {
+                    return Optional.of(
+                            new Dependency(
+                                    Relation.IMPLIED_WW, first, second, key, append.getValue()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Adds a chain of junctions, one for each response. A transaction follows the last response
+    /// before its invocation, and precedes its own response, if it has one.
+    private DependencyGraph withRealTime() {
+        var responses =
+                transactions.stream()
+                        .filter(call -> !call.isOpen())
+                        .mapToInt(Call::end)
+                        .sorted()
+                        .toArray();
+        var all = new ArrayList<>(dependencies);
+        for (int i = 0; i < transactions.size(); i++) {
+            var call = transactions.get(i);
+            int earlier = -1 - Arrays.binarySearch(responses, call.begin());
+            if (earlier > 0) {
+                all.add(realTime(nodes + earlier - 1, i));
+            }
+            if (!call.isOpen()) {
+                all.add(realTime(i, nodes + Arrays.binarySearch(responses, call.end())));
+            }
+        }
+        for (int i = 1; i < responses.length; i++) {
+            all.add(realTime(nodes + i - 1, nodes + i));
+        }
+        return new DependencyGraph(transactions, nodes + responses.length, all, unread);
+    }
+
+    private static Dependency realTime(int from, int to) {
+        return new Dependency(Relation.REAL_TIME, from, to, "", "");
     }
 }

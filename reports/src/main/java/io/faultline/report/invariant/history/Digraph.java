@@ -3,14 +3,16 @@ package io.faultline.report.invariant.history;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.ToIntFunction;
 
-/// Finds short cycles in a directed graph, without recursion.
+/// Finds short cycles in a directed graph, in linear time and without recursion.
+///
+/// The last nodes may be *junctions*. A junction connects m nodes to n others with m + n arcs, and
+/// adds nothing to the length of a path. No cycle may consist of junctions alone.
 ///
 /// @param <L> the labels of the arcs
 final class Digraph<L> {
@@ -18,103 +20,180 @@ final class Digraph<L> {
     /// The number of cycles among which the shortest is chosen.
     private static final int CANDIDATES = 50;
 
-    private static final int UNASSIGNED = -1;
+    /// No search for a further candidate begins after this many steps.
+    private static final int STEPS = 2_000_000;
+
+    private static final int NONE = -1;
 
     record Arc<L>(int from, int to, L label) {}
 
-    private final List<Arc<L>> arcs;
-    private final List<List<Arc<L>>> outgoing;
-    private final List<List<Arc<L>>> incoming;
+    /// The arcs at each node, as linked lists of their positions.
+    private record Adjacency(int[] first, int[] next) {}
 
-    Digraph(int nodes, List<Arc<L>> arcs) {
+    private final int nodes;
+    private final int firstJunction;
+    private final List<Arc<L>> arcs;
+    private final Adjacency outgoing;
+
+    /// For each node, the arc by which the current search has reached it, or null.
+    private final List<Arc<L>> reachedBy;
+
+    private long steps;
+
+    Digraph(int nodes, int firstJunction, List<Arc<L>> arcs) {
+        this.nodes = nodes;
+        this.firstJunction = firstJunction;
         this.arcs = arcs;
-        outgoing = Stream.<List<Arc<L>>>generate(ArrayList::new).limit(nodes).toList();
-        incoming = Stream.<List<Arc<L>>>generate(ArrayList::new).limit(nodes).toList();
-        for (var arc : arcs) {
-            outgoing.get(arc.from).add(arc);
-            incoming.get(arc.to).add(arc);
-        }
+        outgoing = adjacency(Arc::from);
+        reachedBy = new ArrayList<>(Collections.nCopies(nodes, null));
     }
 
-    /// The labels along a cycle, if there is one.
+    private Adjacency adjacency(ToIntFunction<Arc<L>> end) {
+        var first = new int[nodes];
+        var next = new int[arcs.size()];
+        Arrays.fill(first, NONE);
+        for (int i = arcs.size() - 1; i >= 0; i--) {
+            int node = end.applyAsInt(arcs.get(i));
+            next[i] = first[node];
+            first[node] = i;
+        }
+        return new Adjacency(first, next);
+    }
+
+    /// The labels along a cycle, if there is one. The first arc does not leave a junction.
     Optional<List<L>> cycle() {
         return cycleThrough(arcsOnCycles());
     }
 
-    /// A cycle that consists of one of the given arcs and a path in this graph.
+    /// A cycle that consists of one of the given arcs and a path in this graph. The first arc that
+    /// does not leave a junction is always tried, and the others as long as steps remain.
     Optional<List<L>> cycleThrough(List<Arc<L>> closing) {
-        return closing.stream()
-                .flatMap(arc -> close(arc).stream())
-                .limit(CANDIDATES)
-                .min(Comparator.comparingInt(List::size));
+        var cycles = new ArrayList<List<Arc<L>>>();
+        long limit = steps + STEPS;
+        for (int i = 0; i < closing.size() && cycles.size() < CANDIDATES && steps < limit; i++) {
+            if (closing.get(i).from < firstJunction) {
+                close(closing.get(i)).ifPresent(cycles::add);
+            }
+        }
+        return cycles.stream()
+                .min(Comparator.comparingLong(this::length))
+                .map(cycle -> cycle.stream().map(Arc::label).toList());
+    }
+
+    private long length(List<Arc<L>> path) {
+        return path.stream().filter(arc -> arc.from < firstJunction).count();
     }
 
     /// The arcs within strongly connected components, by Kosaraju's algorithm.
     List<Arc<L>> arcsOnCycles() {
-        var component = new int[outgoing.size()];
-        Arrays.fill(component, UNASSIGNED);
-        var pending = new ArrayDeque<Integer>();
-        for (int root : postorder().reversed()) {
-            pending.push(root);
-            while (!pending.isEmpty()) {
-                int node = pending.pop();
-                if (component[node] == UNASSIGNED) {
-                    component[node] = root;
-                    incoming.get(node).forEach(arc -> pending.push(arc.from));
+        var incoming = adjacency(Arc::to);
+        var component = new int[nodes];
+        Arrays.fill(component, NONE);
+        var pending = new int[nodes];
+        for (int root : reversePostorder()) {
+            int size = 0;
+            if (component[root] == NONE) {
+                component[root] = root;
+                pending[size++] = root;
+            }
+            while (size > 0) {
+                for (int i = incoming.first[pending[--size]]; i != NONE; i = incoming.next[i]) {
+                    int from = arcs.get(i).from;
+                    if (component[from] == NONE) {
+                        component[from] = root;
+                        pending[size++] = from;
+                    }
                 }
             }
         }
         return arcs.stream().filter(arc -> component[arc.from] == component[arc.to]).toList();
     }
 
-    private record Visit<L>(int node, Iterator<Arc<L>> left) {}
-
-    private List<Integer> postorder() {
-        var order = new ArrayList<Integer>();
-        var isVisited = new boolean[outgoing.size()];
-        var path = new ArrayDeque<Visit<L>>();
-        for (int root = 0; root < isVisited.length; root++) {
-            visit(root, isVisited, path);
-            while (!path.isEmpty()) {
-                if (path.peek().left.hasNext()) {
-                    visit(path.peek().left.next().to, isVisited, path);
-                } else {
-                    order.add(path.pop().node);
+    private int[] reversePostorder() {
+        var order = new int[nodes];
+        int unfinished = nodes;
+        var isVisited = new boolean[nodes];
+        var nextArc = outgoing.first.clone();
+        var path = new int[nodes];
+        for (int root = 0; root < nodes; root++) {
+            int depth = 0;
+            if (!isVisited[root]) {
+                isVisited[root] = true;
+                path[depth++] = root;
+            }
+            while (depth > 0) {
+                int node = path[depth - 1];
+                int arc = nextArc[node];
+                if (arc == NONE) {
+                    order[--unfinished] = node;
+                    depth--;
+                    continue;
+                }
+                nextArc[node] = outgoing.next[arc];
+                int to = arcs.get(arc).to;
+                if (!isVisited[to]) {
+                    isVisited[to] = true;
+                    path[depth++] = to;
                 }
             }
         }
         return order;
     }
 
-    private void visit(int node, boolean[] isVisited, ArrayDeque<Visit<L>> path) {
-        if (!isVisited[node]) {
-            isVisited[node] = true;
-            path.push(new Visit<>(node, outgoing.get(node).iterator()));
-        }
+    /// A node and all nodes to which a path leads from it, the nearest first.
+    List<Integer> reachableFrom(int node) {
+        var reached = search(new Arc<>(NONE, node, null));
+        forget(reached);
+        return reached;
+    }
+
+    /// The number of arcs that all searches have followed so far.
+    long steps() {
+        return steps;
     }
 
     /// An arc, followed by the shortest path back to its start.
-    private Optional<List<L>> close(Arc<L> first) {
-        var reachedBy = new HashMap<Integer, Arc<L>>(); // looked up, never iterated
-        reachedBy.put(first.to, first);
-        var queue = new ArrayDeque<>(List.of(first.to));
-        while (!queue.isEmpty() && !reachedBy.containsKey(first.from)) {
-            for (var arc : outgoing.get(queue.remove())) {
-                if (reachedBy.putIfAbsent(arc.to, arc) == null) {
-                    queue.add(arc.to);
+    private Optional<List<Arc<L>>> close(Arc<L> first) {
+        var reached = search(first);
+        var cycle = new ArrayList<Arc<L>>();
+        if (reachedBy.get(first.from) != null) {
+            int node = first.from;
+            do {
+                cycle.add(reachedBy.get(node));
+                node = cycle.getLast().from;
+            } while (node != first.from);
+        }
+        forget(reached);
+        return cycle.isEmpty() ? Optional.empty() : Optional.of(cycle.reversed());
+    }
+
+    /// Searches breadth first from the end of an arc, until it reaches the arc's start.
+    private List<Integer> search(Arc<L> first) {
+        var reached = new ArrayList<>(List.of(first.to));
+        var queue = new ArrayDeque<>(reached);
+        reachedBy.set(first.to, first);
+        while (!queue.isEmpty()) {
+            for (int i = outgoing.first[queue.remove()]; i != NONE; i = outgoing.next[i]) {
+                steps++;
+                var arc = arcs.get(i);
+                if (reachedBy.get(arc.to) != null) {
+                    continue;
+                }
+                reachedBy.set(arc.to, arc);
+                reached.add(arc.to);
+                if (arc.to == first.from) {
+                    return reached;
+                } else if (arc.to < firstJunction) {
+                    queue.addLast(arc.to);
+                } else {
+                    queue.addFirst(arc.to);
                 }
             }
         }
-        if (!reachedBy.containsKey(first.from)) {
-            return Optional.empty();
-        }
-        var labels = new ArrayList<L>();
-        int node = first.from;
-        do {
-            var arc = reachedBy.get(node);
-            labels.add(arc.label);
-            node = arc.from;
-        } while (node != first.from);
-        return Optional.of(labels.reversed());
+        return reached;
+    }
+
+    private void forget(List<Integer> reached) {
+        reached.forEach(node -> reachedBy.set(node, null));
     }
 }

@@ -19,7 +19,8 @@ public enum HistoryCheck {
     CONSERVED_TOTAL(ConservedTotal::check),
     READ_COMMITTED(IsolationLevel.READ_COMMITTED::check),
     SNAPSHOT_ISOLATION(IsolationLevel.SNAPSHOT_ISOLATION::check),
-    SERIALIZABLE(IsolationLevel.SERIALIZABLE::check);
+    SERIALIZABLE(IsolationLevel.SERIALIZABLE::check),
+    STRICT_SERIALIZABLE(IsolationLevel.STRICT_SERIALIZABLE::check);
 
     private final Function<ClientHistory, Outcome> checker;
 

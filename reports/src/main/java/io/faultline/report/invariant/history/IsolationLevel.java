@@ -3,14 +3,23 @@ package io.faultline.report.invariant.history;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The isolation levels of Adya's *Weak Consistency* (1999). Each forbids all that the earlier ones
-/// forbid. None requires that the order of transactions agree with real time.
-enum IsolationLevel {
+/// forbid. Only the last requires that the order of transactions agree with real time.
+public enum IsolationLevel {
     READ_COMMITTED,
     SNAPSHOT_ISOLATION,
-    SERIALIZABLE;
+    SERIALIZABLE,
+    STRICT_SERIALIZABLE;
+
+    /// For each list, the appends that its last read lacks although they were known to be committed
+    /// when that read was invoked. The levels that ignore real time allow this; `at-least-once` and
+    /// `strict-serializable` do not.
+    public static List<Anomaly> lostAppends(ClientHistory log) {
+        return LostAppends.in(log.histories(History.Type.DATABASE));
+    }
 
     /// Reports the first anomaly of each kind, and the cycle that the weakest level forbids.
     Outcome check(ClientHistory log) {

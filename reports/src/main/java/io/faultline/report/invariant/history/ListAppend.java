@@ -1,8 +1,7 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.model.history.Operation;
-import io.faultline.report.invariant.history.DependencyGraph.Dependency;
-import io.faultline.report.invariant.history.DependencyGraph.Relation;
+import io.faultline.report.invariant.history.Dependency.Relation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,11 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Infers the dependencies between transactions that append unique items to lists (Kingsbury and
 /// Alvaro, *Elle: Inferring Isolation Anomalies from Experimental Observations*, 2020). Every read
 /// shows the order of all earlier appends to its list, and each item identifies its writer.
+///
+/// A transaction without a response counts as committed, with all its appends, if a read shows one
+/// of them. Otherwise it counts as aborted, which contradicts no read.
 final class ListAppend {
 
     private static final int QUOTED = 60;
@@ -30,6 +34,9 @@ final class ListAppend {
 
     private final List<Transaction> transactions;
     private final Map<Item, Integer> writers = new LinkedHashMap<>();
+    // The neighbours of an item among its writer's appends to the list. Looked up, never iterated.
+    private final Map<Item, String> earlier = new HashMap<>();
+    private final Map<Item, String> later = new HashMap<>();
     private final Map<Item, Call> aborted = new HashMap<>(); // looked up, never iterated
     private final List<Item> repeated = new ArrayList<>();
     private final List<Read> reads = new ArrayList<>();
@@ -40,11 +47,7 @@ final class ListAppend {
     ListAppend(History database, List<Call> refused) {
         transactions = database.calls().stream().map(Transaction::of).toList();
         for (int i = 0; i < transactions.size(); i++) {
-            for (var item : appends(transactions.get(i))) {
-                if (writers.put(item, i) != null) {
-                    repeated.add(item);
-                }
-            }
+            index(i);
         }
         refused.stream()
                 .filter(call ->
@@ -52,14 +55,28 @@ final class ListAppend {
                 .forEach(
                         call -> appends(Transaction.of(call)).forEach(it -> aborted.put(it, call)));
         for (int i = 0; i < transactions.size() && repeated.isEmpty(); i++) {
-            var steps = transactions.get(i).steps();
-            for (int step = 0; step < steps.size(); step++) {
-                if (!steps.get(step).isAppend()) {
-                    read(
-                            i,
-                            steps.get(step),
-                            transactions.get(i).appended(steps.get(step).key(), step));
+            var own = new HashMap<String, List<String>>(); // looked up, never iterated
+            for (var step : transactions.get(i).steps()) {
+                var appended = own.computeIfAbsent(step.key(), _ -> new ArrayList<>());
+                if (step.isAppend()) {
+                    appended.addAll(step.items());
+                } else {
+                    read(i, step, appended);
                 }
+            }
+        }
+    }
+
+    private void index(int writer) {
+        var last = new HashMap<String, Item>(); // looked up, never iterated
+        for (var item : appends(transactions.get(writer))) {
+            if (writers.put(item, writer) != null) {
+                repeated.add(item);
+            }
+            var previous = last.put(item.key, item);
+            if (previous != null) {
+                earlier.put(item, previous.value);
+                later.put(previous, item.value);
             }
         }
     }
@@ -138,6 +155,13 @@ final class ListAppend {
                     read,
                     List.of(),
                     "contains %s before the transaction appended it".formatted(value));
+        } else if (earlier.containsKey(item) && !seen.contains(earlier.get(item))) {
+            report(
+                    "incompatible order",
+                    read,
+                    List.of(call(writer)),
+                    "has no %s before %s, although %s appended them in this order"
+                            .formatted(earlier.get(item), value, call(writer).describe()));
         } else {
             return true;
         }
@@ -146,15 +170,15 @@ final class ListAppend {
 
     private void checkIntermediate(Read read) {
         if (read.foreign > 0) {
-            var last = read.items.get(read.foreign - 1);
-            var writer = transactions.get(writers.get(new Item(read.key, last)));
-            if (!writer.appended(read.key).getLast().equals(last)) {
+            var last = new Item(read.key, read.items.get(read.foreign - 1));
+            if (later.containsKey(last)) {
+                var writer = call(writers.get(last));
                 report(
                         "G1b (intermediate read)",
                         read,
-                        List.of(writer.call()),
+                        List.of(writer),
                         "has %s without the later append of %s"
-                                .formatted(last, writer.call().describe()));
+                                .formatted(last.value, writer.describe()));
             }
         }
     }
@@ -197,7 +221,7 @@ final class ListAppend {
         var updaters = new HashMap<Version, Integer>(); // looked up, never iterated
         for (var read : reads) {
             if (read.foreign < read.items.size()
-                    || transactions.get(read.reader).appended(read.key).isEmpty()) {
+                    || !transactions.get(read.reader).appendsTo(read.key)) {
                 continue;
             }
             int other =
@@ -222,15 +246,22 @@ final class ListAppend {
     }
 
     DependencyGraph graph() {
-        var unseen = unseen();
+        var unread = unread();
+        var ends = new LinkedHashMap<String, ListEnd>();
+        unread.forEach((writer, items) ->
+                items.forEach((key, item) ->
+                        ends.computeIfAbsent(
+                                        key,
+                                        _ -> new ListEnd(key, transactions.size() + ends.size()))
+                                .add(writer, item)));
         var dependencies = new ArrayList<Dependency>();
         longest.forEach((key, read) -> {
             for (int i = 1; i <= read.items.size() && !unordered.contains(key); i++) {
                 int writer = writers.get(new Item(key, read.items.get(i - 1)));
-                for (var next : successors(key, i, unseen)) {
-                    dependencies.add(
-                            new Dependency(
-                                    Relation.WW, writer, writers.get(next), key, next.value));
+                if (i < read.items.size()) {
+                    dependencies.add(before(Relation.WW, writer, key, i));
+                } else if (ends.containsKey(key)) {
+                    dependencies.addAll(ends.get(key).afterWriter(writer));
                 }
             }
         });
@@ -241,41 +272,41 @@ final class ListAppend {
                         new Dependency(
                                 Relation.WR, writers.get(last), read.reader, read.key, last.value));
             }
-            if (!unordered.contains(read.key)) {
-                for (var next : successors(read.key, read.foreign, unseen)) {
-                    dependencies.add(
-                            new Dependency(
-                                    Relation.RW,
-                                    read.reader,
-                                    writers.get(next),
-                                    read.key,
-                                    next.value));
-                }
+            if (unordered.contains(read.key)) {
+                continue;
+            }
+            if (read.foreign < longest.get(read.key).items.size()) {
+                dependencies.add(before(Relation.RW, read.reader, read.key, read.foreign));
+            } else if (ends.containsKey(read.key)) {
+                dependencies.addAll(ends.get(read.key).afterReader(read.reader));
             }
         }
         dependencies.removeIf(it -> it.from() == it.to());
         return new DependencyGraph(
-                transactions.stream().map(Transaction::call).toList(), dependencies);
+                transactions.stream().map(Transaction::call).toList(),
+                transactions.size() + ends.size(),
+                dependencies,
+                unread);
     }
 
-    /// By list, the committed items that its longest read lacks. They follow all that were read.
-    private Map<String, List<Item>> unseen() {
+    /// A transaction precedes the writer of the item at a position of a list.
+    private Dependency before(Relation relation, int transaction, String key, int position) {
+        var item = longest.get(key).items.get(position);
+        return new Dependency(relation, transaction, writers.get(new Item(key, item)), key, item);
+    }
+
+    /// By transaction and list, the first committed item that the list's longest read lacks.
+    private SequencedMap<Integer, Map<String, String>> unread() {
         var seen = new HashSet<Item>();
         longest.forEach((key, read) -> read.items.forEach(it -> seen.add(new Item(key, it))));
-        var unseen = new HashMap<String, List<Item>>(); // looked up, never iterated
+        var visible = seen.stream().map(writers::get).collect(Collectors.toSet());
+        var unread = new LinkedHashMap<Integer, Map<String, String>>();
         writers.forEach((item, writer) -> {
-            if (!seen.contains(item) && !call(writer).isOpen()) {
-                unseen.computeIfAbsent(item.key, _ -> new ArrayList<>()).add(item);
+            if (!seen.contains(item) && (!call(writer).isOpen() || visible.contains(writer))) {
+                unread.computeIfAbsent(writer, _ -> new LinkedHashMap<>())
+                        .putIfAbsent(item.key, item.value);
             }
         });
-        return unseen;
-    }
-
-    /// The items that may directly follow the first items of a list.
-    private List<Item> successors(String key, int length, Map<String, List<Item>> unseen) {
-        var order = longest.get(key).items;
-        return length < order.size()
-                ? List.of(new Item(key, order.get(length)))
-                : unseen.getOrDefault(key, List.of());
+        return unread;
     }
 }

@@ -3,8 +3,11 @@ package io.faultline.report.invariant.history;
 import io.faultline.model.history.Operation;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -57,11 +60,26 @@ record Transaction(Call call, List<Step> steps) {
         return new Transaction(call, steps);
     }
 
-    /// The history of each list of a database, as that of a set.
+    /// The history of each list of a database, as that of a set. In the lists that are read
+    /// afterwards, the first read that shows an append acknowledges a transaction without a
+    /// response.
     static List<History> lists(History database) {
         var lists = new LinkedHashMap<String, List<Call>>();
-        for (var call : database.calls()) {
-            for (var step : of(call).steps) {
+        var transactions = database.calls().stream().map(Transaction::of).toList();
+        var seen = firstSeen(transactions);
+        var lastReads = new HashMap<String, Integer>(); // looked up, never iterated
+        for (var transaction : transactions) {
+            transaction.steps.stream()
+                    .filter(step -> !step.isAppend)
+                    .forEach(step -> lastReads.put(step.key, transaction.call.begin()));
+        }
+        for (var transaction : transactions) {
+            int known = seen.getOrDefault(transaction.call.begin(), Call.NEVER);
+            for (var step : transaction.steps) {
+                var call =
+                        known < lastReads.getOrDefault(step.key, 0)
+                                ? transaction.call.returning(known, "")
+                                : transaction.call;
                 var name = "list %s of %s".formatted(step.key, database.object());
                 var items = String.join(" ", step.items);
                 lists.computeIfAbsent(name, _ -> new ArrayList<>())
@@ -76,15 +94,36 @@ record Transaction(Call call, List<Step> steps) {
                 .toList();
     }
 
-    /// The items that it appends to a list in its first steps.
-    List<String> appended(String key, int before) {
-        return steps.subList(0, before).stream()
-                .filter(step -> step.isAppend && step.key.equals(key))
-                .map(step -> step.items.getFirst())
-                .toList();
+    /// For each transaction without a response whose append a read shows, by the trace index of its
+    /// invocation, that of the first such read's response.
+    private static Map<Integer, Integer> firstSeen(List<Transaction> transactions) {
+        var open = new HashMap<List<String>, Integer>(); // looked up, never iterated
+        var appended = new HashSet<List<String>>(); // looked up, never iterated
+        for (var transaction : transactions) {
+            for (var step : transaction.steps) {
+                if (step.isAppend) {
+                    var item = List.of(step.key, step.items.getFirst());
+                    if (!appended.add(item)) {
+                        open.remove(item); // it identifies no writer
+                    } else if (transaction.call.isOpen()) {
+                        open.put(item, transaction.call.begin());
+                    }
+                }
+            }
+        }
+        var seen = new HashMap<Integer, Integer>(); // looked up, never iterated
+        for (var transaction : transactions) {
+            int response = transaction.call.end();
+            transaction.steps.stream()
+                    .filter(step -> !step.isAppend && !open.isEmpty())
+                    .flatMap(step -> step.items.stream().map(it -> open.get(List.of(step.key, it))))
+                    .filter(invocation -> invocation != null && invocation < response)
+                    .forEach(invocation -> seen.merge(invocation, response, Math::min));
+        }
+        return seen;
     }
 
-    List<String> appended(String key) {
-        return appended(key, steps.size());
+    boolean appendsTo(String key) {
+        return steps.stream().anyMatch(step -> step.isAppend && step.key.equals(key));
     }
 }

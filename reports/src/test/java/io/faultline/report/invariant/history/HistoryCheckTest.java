@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verdicts of the checks of client histories, in the notation of [Transcript].
 class HistoryCheckTest {
@@ -30,6 +31,34 @@ class HistoryCheckTest {
     void aCheckThatSawNothingIsInconclusive(HistoryCheck check) {
         assertThat(Transcript.verdict(check.check(Transcript.history("hello"))))
                 .startsWith("inconclusive");
+    }
+
+    @Test
+    void aLastReadThatLacksCommittedAppendsIsALoss() {
+        var trace =
+                Transcript.trace(
+                        "transaction d append x 1 >; transaction d append x 2, append y 3 >;"
+                                + " transaction d read x > [1 2]; transaction d read x, read y > []"
+                                + " []");
+        assertThat(IsolationLevel.lostAppends(ClientHistory.of(trace)))
+                .map(Anomaly::sentence)
+                .containsExactly(
+                        "the last read of list x of d (c, call 104) lacks 2 committed appends,"
+                                + " beginning with 1 (c, call 101)",
+                        "the last read of list y of d (c, call 104) lacks 1 committed append: 3 (c,"
+                                + " call 102)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "transaction d append x 1 >; transaction d read x > []; transaction d read x > [1]",
+                "call 1: transaction d append x 1; transaction d read x > []; call 1 returned",
+                "call 1: transaction d append x 1; transaction d read x > []",
+                "call 1: transaction d append x 1; call 1 was refused; transaction d read x > []"
+            })
+    void anAppendIsNotLostIfItAppearsLaterOrWasNotYetCommitted(String steps) {
+        assertThat(IsolationLevel.lostAppends(Transcript.history(steps))).isEmpty();
     }
 
     @Test

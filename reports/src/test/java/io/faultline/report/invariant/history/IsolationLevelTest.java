@@ -88,7 +88,7 @@ class IsolationLevelTest {
                                     + appended.getOrDefault(key, "")
                                     + "]");
                 }
-                if (appends || level == IsolationLevel.SERIALIZABLE) {
+                if (appends || level.compareTo(IsolationLevel.SERIALIZABLE) >= 0) {
                     guarded.add(key);
                 }
             }
@@ -96,11 +96,13 @@ class IsolationLevelTest {
             void commit() {
                 var call = "call " + ++count;
                 lines.add(call + ": transaction d " + String.join(", ", steps));
+                // A read-only transaction is serializable at its snapshot, however old that is.
                 boolean commits =
-                        guarded.stream()
-                                .allMatch(key ->
-                                        snapshot.getOrDefault(key, "")
-                                                .equals(committed.getOrDefault(key, "")));
+                        level == IsolationLevel.SERIALIZABLE && appended.isEmpty()
+                                || guarded.stream()
+                                        .allMatch(key ->
+                                                snapshot.getOrDefault(key, "")
+                                                        .equals(committed.getOrDefault(key, "")));
                 if (commits) {
                     appended.forEach((key, items) -> committed.merge(key, items, String::concat));
                 }

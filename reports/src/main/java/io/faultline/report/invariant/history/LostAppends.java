@@ -1,0 +1,42 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.report.invariant.history.Inventory.Loss;
+import io.faultline.report.text.Quantity;
+
+import java.util.Comparator;
+import java.util.List;
+
+/// Finds the losses of `at-least-once` among the lists of databases.
+final class LostAppends {
+
+    private LostAppends() {}
+
+    /// One anomaly for each list whose last read lacks a committed append, in trace order.
+    static List<Anomaly> in(List<History> databases) {
+        return databases.stream()
+                .flatMap(database -> Transaction.lists(database).stream())
+                .flatMap(list ->
+                        new Inventory(Delivery.withLastReads(list)).losses().stream().limit(1))
+                .map(LostAppends::anomaly)
+                .sorted(Comparator.comparingInt(Anomaly::entry))
+                .toList();
+    }
+
+    private static Anomaly anomaly(Loss loss) {
+        var read = loss.read();
+        var first = loss.first();
+        return Anomaly.of(
+                read,
+                List.of(first, loss.last()),
+                "the last read of %s (%s, call %s) lacks %s%s %s (%s, call %s)"
+                        .formatted(
+                                read.object(),
+                                read.client(),
+                                read.id(),
+                                Quantity.count(loss.count(), "committed append"),
+                                loss.count() == 1 ? ":" : ", beginning with",
+                                first.item(),
+                                first.client(),
+                                first.id()));
+    }
+}

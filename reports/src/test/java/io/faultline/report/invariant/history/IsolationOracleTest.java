@@ -1,0 +1,122 @@
+package io.faultline.report.invariant.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.invariant.history.RandomDatabase.Behaviour;
+import io.faultline.report.invariant.history.TransactionHistory.Answer;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/// The isolation checks agree with [IsolationOracle] on small random histories.
+@Tag("mutants")
+class IsolationOracleTest {
+
+    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final int HISTORIES = Integer.getInteger("histories", PRECISE ? 30_000 : 2_000);
+
+    /// The behaviours take turns, and one history in three has a mutated read.
+    private static TransactionHistory history(int seed) {
+        var random = new Random(new SplittableRandom(seed).nextLong());
+        var behaviours = Behaviour.values();
+        var database = new RandomDatabase(behaviours[seed % behaviours.length], random);
+        var history = database.run();
+        if (random.nextInt(3) == 0) {
+            database.mutate(history);
+        }
+        return history;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCheckReportsTheHistoriesThatNoExecutionExplains(IsolationLevel level) {
+        var falseAlarms = new ArrayList<TransactionHistory>();
+        var missed = new ArrayList<TransactionHistory>();
+        int invalid = 0;
+        int fullyRead = 0;
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            var history = history(seed);
+            boolean isValid = new IsolationOracle(level).allows(history);
+            if (isValid
+                    != level.check(Transcript.history(history.toString())).anomalies().isEmpty()) {
+                (isValid ? falseAlarms : missed).add(history);
+            }
+            invalid += isValid ? 0 : 1;
+            fullyRead += !isValid && history.isFullyRead() ? 1 : 0;
+        }
+        var missedFullyRead = missed.stream().filter(TransactionHistory::isFullyRead).toList();
+        if (PRECISE) {
+            System.out.printf(
+                    "%s: %d valid, %d false alarms; %d invalid, %d missed; %d invalid and fully"
+                            + " read, %d missed%n",
+                    level,
+                    HISTORIES - invalid,
+                    falseAlarms.size(),
+                    invalid,
+                    missed.size(),
+                    fullyRead,
+                    missedFullyRead.size());
+        }
+        assertThat(first(falseAlarms)).as("false alarms").isEmpty();
+        assertThat(first(missedFullyRead)).as("missed, with every append read").isEmpty();
+        // Snapshot isolation may depend on the order of unread appends, which is not searched.
+        assertThat(missed.size())
+                .as("missed, such as %s", first(missed))
+                .isLessThanOrEqualTo(
+                        level == IsolationLevel.SNAPSHOT_ISOLATION ? invalid / 5_000 : 0);
+        assertThat(invalid).isBetween(HISTORIES / 5, HISTORIES * 4 / 5);
+        assertThat(fullyRead).isBetween(invalid / 5, invalid * 4 / 5);
+    }
+
+    private static List<TransactionHistory> first(List<TransactionHistory> histories) {
+        return histories.subList(0, Math.min(3, histories.size()));
+    }
+
+    @Test
+    void theHistoriesHaveEveryAnswerAndSeparateEachLevelFromTheNext() {
+        var histories = IntStream.range(0, 2_000).mapToObj(IsolationOracleTest::history).toList();
+        for (var answer : Answer.values()) {
+            assertThat(histories)
+                    .filteredOn(
+                            it -> it.attempts().stream().anyMatch(one -> one.answer() == answer))
+                    .hasSizeGreaterThan(500);
+        }
+        var levels = IsolationLevel.values();
+        for (int i = 1; i < levels.length; i++) {
+            var weaker = new IsolationOracle(levels[i - 1]);
+            var stronger = new IsolationOracle(levels[i]);
+            assertThat(
+                            histories.stream()
+                                    .filter(it -> weaker.allows(it) && !stronger.allows(it))
+                                    .count())
+                    .as("histories that only %s forbids", levels[i])
+                    .isGreaterThanOrEqualTo(10);
+        }
+    }
+
+    @Test
+    void aLostAppendViolatesBothChecksThatAreAdvisedForIt() {
+        int losses = 0;
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            var history = history(seed);
+            var trace = Transcript.trace(history.toString());
+            if (!IsolationLevel.lostAppends(ClientHistory.of(trace)).isEmpty()) {
+                losses++;
+                assertThat(new IsolationOracle(IsolationLevel.STRICT_SERIALIZABLE).allows(history))
+                        .as("%s", history)
+                        .isFalse();
+                assertThat(HistoryCheck.AT_LEAST_ONCE.check(ClientHistory.of(trace)).anomalies())
+                        .isNotEmpty();
+            }
+        }
+        assertThat(losses).isGreaterThan(HISTORIES / 20);
+    }
+}

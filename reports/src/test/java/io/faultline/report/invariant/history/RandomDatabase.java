@@ -1,0 +1,157 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.report.invariant.history.IsolationOracle.State;
+import io.faultline.report.invariant.history.TransactionHistory.Answer;
+import io.faultline.report.invariant.history.TransactionHistory.Attempt;
+import io.faultline.report.invariant.history.TransactionHistory.Step;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Runs a few random transactions on a correct or a faulty database.
+final class RandomDatabase {
+
+    enum Behaviour {
+        SERIAL,
+        /// Read-only transactions see an old state.
+        LAGGING_REPLICA,
+        /// Each transaction sees an old state, and is refused if a list that it changes is newer.
+        SNAPSHOTS,
+        /// As [#SNAPSHOTS], but no transaction is refused for a conflict.
+        UNCHECKED_SNAPSHOTS,
+        /// Each read sees another old state.
+        READS_COMMITTED,
+        /// A commit replaces all that was committed since its snapshot.
+        OVERWRITES,
+        /// A transaction without a response keeps only some of its appends.
+        HALF_APPLIES,
+        /// A commit stores its appends in any order.
+        REORDERS,
+        /// A refused transaction keeps its appends.
+        NO_ROLLBACK,
+        /// The database sometimes restarts empty.
+        FORGETS
+    }
+
+    /// The time between two commits.
+    private static final int TICK = 100;
+
+    private final Behaviour behaviour;
+    private final Random random;
+    private final int keys;
+    private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
+    private final Set<Integer> times = new HashSet<>();
+    private int items;
+
+    RandomDatabase(Behaviour behaviour, Random random) {
+        this.behaviour = behaviour;
+        this.random = random;
+        keys = 1 + random.nextInt(4);
+    }
+
+    /// Two to seven transactions; in half of the histories, a read of all lists follows.
+    TransactionHistory run() {
+        var attempts = new ArrayList<Attempt>();
+        int count = 2 + random.nextInt(6);
+        for (int i = 0; i < count; i++) {
+            attempts.add(attempt((i + 3) * TICK));
+        }
+        if (random.nextBoolean()) {
+            var reads = IntStream.range(0, keys).mapToObj(key -> new Step(key, 0)).toList();
+            reads.forEach(it -> it.seen().addAll(states.getLast().list(it.key())));
+            attempts.add(new Attempt(reads, Answer.COMMITTED, 20 * TICK, 21 * TICK));
+        }
+        return new TransactionHistory(attempts);
+    }
+
+    /// Changes the result of one read.
+    void mutate(TransactionHistory history) {
+        var reads = history.reads();
+        if (reads.isEmpty()) {
+            return;
+        }
+        var read = any(reads);
+        var seen = read.seen();
+        switch (random.nextInt(seen.isEmpty() ? 2 : 5)) {
+            case 0 -> seen.add(random.nextInt(seen.size() + 1), 1 + random.nextInt(items + 1));
+            case 1 -> {
+                seen.clear();
+                seen.addAll(any(states).list(read.key()));
+            }
+            case 2 -> seen.remove(random.nextInt(seen.size()));
+            case 3 -> seen.removeLast();
+            default -> Collections.shuffle(seen, random);
+        }
+    }
+
+    private Attempt attempt(int commit) {
+        var steps = new ArrayList<Step>();
+        for (int left = 1 + random.nextInt(4); left > 0; left--) {
+            steps.add(new Step(random.nextInt(keys), random.nextBoolean() ? 0 : ++items));
+        }
+        if (behaviour == Behaviour.FORGETS && random.nextInt(4) == 0) {
+            states.add(State.EMPTY);
+        }
+        var appends = new ArrayList<>(steps.stream().filter(it -> !it.isRead()).toList());
+        var latest = states.getLast();
+        var snapshot =
+                switch (behaviour) {
+                    case SNAPSHOTS, UNCHECKED_SNAPSHOTS, OVERWRITES -> any(states);
+                    case LAGGING_REPLICA -> appends.isEmpty() ? any(states) : latest;
+                    default -> latest;
+                };
+        read(steps, snapshot);
+        boolean conflicts =
+                behaviour == Behaviour.SNAPSHOTS
+                        && appends.stream()
+                                .anyMatch(it ->
+                                        !snapshot.list(it.key()).equals(latest.list(it.key())));
+        boolean commits = !conflicts && random.nextInt(7) > 0;
+        boolean isUnknown = random.nextInt(4) == 0;
+        if (behaviour == Behaviour.HALF_APPLIES && isUnknown) {
+            appends.removeIf(_ -> random.nextBoolean());
+        } else if (behaviour == Behaviour.REORDERS) {
+            Collections.shuffle(appends, random);
+        }
+        if (commits || behaviour == Behaviour.NO_ROLLBACK) {
+            states.add((behaviour == Behaviour.OVERWRITES ? snapshot : latest).after(appends));
+        }
+        int begin = time(commit - 2 * TICK, commit);
+        if (isUnknown) { // The client may give up before the commit.
+            return new Attempt(steps, Answer.UNKNOWN, begin, time(begin, commit + TICK));
+        }
+        var answer = commits ? Answer.COMMITTED : Answer.REFUSED;
+        return new Attempt(steps, answer, begin, time(commit, commit + TICK));
+    }
+
+    private void read(List<Step> steps, State snapshot) {
+        for (int i = 0; i < steps.size(); i++) {
+            var step = steps.get(i);
+            if (step.isRead()) {
+                var before = steps.subList(0, i);
+                boolean isLocked =
+                        before.stream().anyMatch(it -> !it.isRead() && it.key() == step.key());
+                var state =
+                        behaviour == Behaviour.READS_COMMITTED && !isLocked
+                                ? any(states)
+                                : snapshot;
+                step.seen().addAll(state.after(before).list(step.key()));
+            }
+        }
+    }
+
+    /// An unused time within a range.
+    private int time(int from, int to) {
+        int time = random.nextInt(from, to);
+        return times.add(time) ? time : time(from, to);
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
