@@ -186,6 +186,11 @@ public record HtmlReport() implements Report {
             judgements(held, result, html);
             html.raw("</details>\n");
         }
+        for (var note : result.verdict().notes()) {
+            html.write(
+                    "<p class=\"note\"><b>%s:</b> %s.</p>\n",
+                    Html.capital(note.topic()), note.text());
+        }
     }
 
     private static void judgements(List<Judgement> judgements, Result result, Html html) {

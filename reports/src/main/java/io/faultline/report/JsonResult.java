@@ -64,6 +64,7 @@ public record JsonResult() implements Report {
                                 .with("asSeenBy", result.authority()))
                 .with("phases", json(result.phases()))
                 .with("judgements", verdict.judgements().stream().map(JsonResult::json))
+                .with("notes", Optional.of(verdict.notes()).filter(it -> !it.isEmpty()))
                 .with("findings", result.findings().stream().map(JsonResult::json))
                 .with("found", result.found().stream().map(JsonResult::json))
                 .with(

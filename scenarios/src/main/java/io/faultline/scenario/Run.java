@@ -241,7 +241,7 @@ public record Run(Result result, SimulationOutput remains) {
         var verdict = result.verdict();
         return verdict.judgements().stream()
                 .findFirst()
-                .filter(it -> it.check().kind().isLimitation() && it.answer() != Answer.HELD)
+                .filter(it -> it.check().kind().isLimitation())
                 .filter(_ -> verdict.answer() == Answer.INCONCLUSIVE);
     }
 

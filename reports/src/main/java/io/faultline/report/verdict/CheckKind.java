@@ -45,6 +45,7 @@ public enum CheckKind {
     THREAD_PROGRESS("threads of programs get on"),
     CLIENTS_READY("clients are ready"),
     CLIENT_WRITES("clients changed the state"),
+    RESPONSES_UNDERSTOOD("clients understood the responses"),
     FINAL_READ("clients read the final state"),
     CLIENT_PROGRESS("clients make progress"),
     READ_PROGRESS("reads make progress"),
@@ -54,10 +55,7 @@ public enum CheckKind {
     SUPPORTED_REQUESTS("%s supports all requests"),
 
     /// The key is the host of a program that uses the substitute for RocksDB.
-    SUPPORTED_ROCKSDB_CALLS("RocksDB on %s supports all calls"),
-
-    /// The key is the topic.
-    NOTE("%s");
+    SUPPORTED_ROCKSDB_CALLS("RocksDB on %s supports all calls");
 
     private final String template;
 

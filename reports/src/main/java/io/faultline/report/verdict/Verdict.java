@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /// All that became of the expectations of a run.
 ///
 /// @param judgements in the order in which the expectations were stated
-public record Verdict(List<Judgement> judgements) {
+/// @param notes how the run differed from one on real hosts
+public record Verdict(List<Judgement> judgements, List<Note> notes) {
 
     /// The exit code of a run in which all expectations held.
     public static final int ALL_HELD = 0;
@@ -17,6 +18,12 @@ public record Verdict(List<Judgement> judgements) {
 
     public Verdict {
         judgements = List.copyOf(judgements);
+        notes = List.copyOf(notes);
+    }
+
+    /// A verdict without notes.
+    public Verdict(List<Judgement> judgements) {
+        this(judgements, List.of());
     }
 
     /// Violated if anything was; else inconclusive if anything was, or if nothing was expected.

@@ -1,6 +1,7 @@
 package io.faultline.driver;
 
 import io.faultline.driver.ClientSession.Decoder;
+import io.faultline.model.script.Action;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -31,8 +32,9 @@ final class BankMix implements OperationMix {
         if (!knowsTotal) {
             for (var server : balances.servers()) {
                 var response = balances.send(server, Map.of());
+                balances.shape().learn(response);
                 if (balances.values(response).size() < accounts.size()) {
-                    throw new RequestException(
+                    throw RequestException.rejected(
                             "'balances' must return a number for each of the %s accounts; check 'values'; got %s"
                                     .formatted(
                                             accounts.size(),
@@ -78,14 +80,24 @@ final class BankMix implements OperationMix {
 
     private String numbers(List<String> response) throws RequestException {
         var values = balances.values(response);
+        if (values.isEmpty() && !response.stream().allMatch(balances.shape()::fits)) {
+            throw RequestException.unreadable(
+                    "'balances' must return numbers; got "
+                            + RequestException.quote(response.getFirst()));
+        }
         try {
             return String.join(
                     " ", values.stream().map(it -> new BigDecimal(it).toString()).toList());
         } catch (NumberFormatException _) {
-            throw new RequestException(
+            throw RequestException.unreadable(
                     "'balances' must return numbers; check 'values'; got "
                             + RequestException.quote(response.getFirst()));
         }
+    }
+
+    @Override
+    public void write(ClientSession session) throws RequestException, InterruptedException {
+        transfer(session);
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +85,10 @@ public final class ClientDriver {
             } catch (RequestException e) {
                 if (!e.getMessage().equals(reported)) {
                     reported = e.getMessage();
-                    StatusLine.WAITING.print(e.logText());
+                    (e.reason() == RequestException.Cause.UNAVAILABLE
+                                    ? StatusLine.WAITING
+                                    : StatusLine.MISCONFIGURED)
+                            .print(e.logText());
                 }
             }
         }
@@ -104,16 +106,13 @@ public final class ClientDriver {
         }
     }
 
-    private void sendLoad() throws InterruptedException {
+    private void sendLoad() {
         int concurrency = settings.number("concurrency");
         double meanNanos = 1e9 * concurrency / Double.parseDouble(settings.text("rate"));
-        var threads = new ArrayList<Thread>();
+
         for (int i = 1; i <= concurrency; i++) {
             var session = new ClientSession(Integer.toString(i), i);
-            threads.add(start("session-" + i, () -> sendLoad(session, meanNanos)));
-        }
-        for (var thread : threads) {
-            thread.join();
+            start("session-" + i, () -> sendLoad(session, meanNanos));
         }
     }
 
@@ -131,12 +130,17 @@ public final class ClientDriver {
         }
     }
 
-    /// Shows whether writes work again after the faults.
+    /// Writes until it succeeds, which shows that writes work again after the faults. It does not
+    /// begin during the final reads, which need a settled state.
     private void probe(ClientSession session) throws InterruptedException {
-        int before = session.writes();
-        while (session.writes() == before && !RunPhase.VERIFY.hasBegun()) {
-            step(session);
-            Thread.sleep(RETRY);
+        boolean isDone = RunPhase.VERIFY.hasBegun();
+        while (!isDone) {
+            try {
+                mix.write(session);
+                isDone = true;
+            } catch (RequestException _) {
+                Thread.sleep(RETRY);
+            }
         }
     }
 
@@ -200,7 +204,7 @@ public final class ClientDriver {
         void run() throws InterruptedException;
     }
 
-    private static Thread start(String name, Loop loop) {
+    private static void start(String name, Loop loop) {
         var thread =
                 new Thread(
                         () -> {
@@ -212,6 +216,5 @@ public final class ClientDriver {
                         },
                         name);
         thread.start();
-        return thread;
     }
 }

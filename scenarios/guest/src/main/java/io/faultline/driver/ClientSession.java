@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ClientSession {
 
     private static final Duration BACKOFF = Duration.ofMillis(100);
-    private static final List<String> READS = List.of("read", "list", "copy", "balances");
+
     private static final AtomicInteger CALLS = new AtomicInteger();
 
     /// Turns a response into the result of a call.
@@ -23,16 +23,10 @@ final class ClientSession {
 
     private final String name;
     private int turn;
-    private int writes;
 
     ClientSession(String name, int turn) {
         this.name = name;
         this.turn = turn;
-    }
-
-    /// The number of successful calls that may have changed the state.
-    int writes() {
-        return writes;
     }
 
     /// Makes a call with failover.
@@ -43,7 +37,9 @@ final class ClientSession {
         return call(what, endpoint, endpoint.servers(), values, decoder);
     }
 
-    /// All attempts are one call, which is refused only if each attempt was.
+    /// All attempts are one call, which is refused only if each attempt was. The exception is an
+    /// overwrite: each attempt may take effect, so one with an unknown outcome remains an open
+    /// call.
     String call(
             String what,
             ServiceOperation endpoint,
@@ -51,8 +47,7 @@ final class ClientSession {
             Map<String, String> values,
             Decoder decoder)
             throws RequestException, InterruptedException {
-        var id = name + "." + CALLS.incrementAndGet();
-        System.out.println("call " + id + ": " + what);
+        var id = begin(what);
         boolean isRefused = true;
         for (int left = endpoint.transport().retries(); true; left--) {
             try {
@@ -62,21 +57,40 @@ final class ClientSession {
                                         servers.get(Math.floorMod(turn++, servers.size())),
                                         values));
                 System.out.println(("call " + id + " returned " + result).stripTrailing());
-                writes += READS.contains(endpoint.request().text("operation")) ? 0 : 1;
+
                 return result;
             } catch (RequestException e) {
                 isRefused &= e.isRefused();
+                if (e.reason() == RequestException.Cause.UNREADABLE) {
+                    StatusLine.MISREAD.print(e.logText());
+                }
                 if (left == 0 || !isRefused && !endpoint.isRepeatable()) {
-                    System.out.println(
-                            "call "
-                                    + id
-                                    + (isRefused ? " was refused: " : " has no answer: ")
-                                    + e.getMessage());
+                    fail(id, isRefused, e);
                     throw e;
                 }
-                System.out.println("retrying %s (%s): %s".formatted(id, what, e.logText()));
+                if (!isRefused && endpoint.overwrites()) {
+                    fail(id, false, e);
+                    id = begin(what);
+                    isRefused = true;
+                } else {
+                    System.out.println("retrying %s (%s): %s".formatted(id, what, e.logText()));
+                }
                 Thread.sleep(BACKOFF);
             }
         }
+    }
+
+    private String begin(String what) {
+        var id = name + "." + CALLS.incrementAndGet();
+        System.out.println("call " + id + ": " + what);
+        return id;
+    }
+
+    private static void fail(String id, boolean isRefused, RequestException failure) {
+        System.out.println(
+                "call "
+                        + id
+                        + (isRefused ? " was refused: " : " has no answer: ")
+                        + failure.getMessage());
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.driver;
 
+import io.faultline.driver.RequestException.Cause;
+
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,7 +24,14 @@ import javax.net.ssl.SSLParameters;
 /// HTTP/1.1 with persistent connections.
 final class HttpTransport implements Transport {
 
+    private static final int REDIRECTION = 3;
+    private static final int FOUND = 302;
+    private static final int SEE_OTHER = 303;
     private static final int NOT_FOUND = 404;
+    private static final int REQUEST_TIMEOUT = 408;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVER_ERROR = 500;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final DriverArguments settings;
     private final Duration timeout;
@@ -68,12 +77,43 @@ final class HttpTransport implements Transport {
             return List.of();
         }
         if (!isListed(status, "ok")) {
+            boolean isTransient =
+                    status >= SERVER_ERROR
+                            || status == REQUEST_TIMEOUT
+                            || status == TOO_MANY_REQUESTS;
             throw new RequestException(
-                    "%s got status %s %s"
-                            .formatted(what, status, RequestException.quote(response.body())),
+                    isTransient ? Cause.UNAVAILABLE : Cause.REJECTED,
+                    "%s got status %s %s%s"
+                            .formatted(
+                                    what,
+                                    status,
+                                    RequestException.quote(response.body()),
+                                    redirectAdvice(response, request)),
                     isListed(status, "refused"));
         }
-        return List.of(response.body());
+        var body =
+                response.body().startsWith(BYTE_ORDER_MARK)
+                        ? response.body().substring(1)
+                        : response.body();
+        if (List.of("list", "copy").contains(request.text("operation"))
+                && (Pagination.linksToNext(response.headers().allValues("Link"))
+                        || Pagination.announcesNext(body))) {
+            throw RequestException.unreadable(
+                    "%s got only the first page of a list, %s; request all items at once"
+                            .formatted(what, RequestException.quote(body)));
+        }
+        return List.of(body);
+    }
+
+    private static String redirectAdvice(HttpResponse<String> response, DriverArguments request) {
+        int status = response.statusCode();
+        if (status / 100 != REDIRECTION) {
+            return "";
+        }
+        return !request.text("method").equals("GET") && (status == FOUND || status == SEE_OTHER)
+                ? "; if that means success, add %s to http.ok".formatted(status)
+                : "; redirects are not followed, so request %s directly"
+                        .formatted(response.headers().firstValue("Location").orElse("the target"));
     }
 
     private boolean isListed(int status, String list) {
@@ -113,7 +153,7 @@ final class HttpTransport implements Transport {
         } catch (ExecutionException e) {
             var cause = e.getCause();
             throw cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
-                    ? new RequestException(what + " could not connect", true)
+                    ? new RequestException(Cause.UNAVAILABLE, what + " could not connect", true)
                     : new RequestException(what + " failed: " + cause);
         }
     }

@@ -139,7 +139,7 @@ final class KafkaTransport implements Transport {
     private List<String> readToEnd(
             Consumer<String, String> consumer, List<TopicPartition> partitions)
             throws RequestException {
-        var ends = consumer.endOffsets(partitions);
+        var ends = highWatermarks(partitions);
         var values = new ArrayList<String>();
         long progress = System.nanoTime();
         while (partitions.stream().anyMatch(it -> consumer.position(it) < ends.get(it))) {
@@ -150,9 +150,27 @@ final class KafkaTransport implements Transport {
                 }
             }
             if (System.nanoTime() - progress > timeout.toNanos()) {
-                throw timedOut(partitions.getFirst().topic());
+                var topic = partitions.getFirst().topic();
+                var stable = consumer.endOffsets(partitions);
+                throw partitions.stream().anyMatch(it -> stable.get(it) < ends.get(it))
+                        ? new RequestException(
+                                "topic %s has an open transaction, which hides all later records until transaction.timeout.ms aborts it"
+                                        .formatted(topic))
+                        : timedOut(topic);
             }
         }
         return values;
+    }
+
+    /// For a consumer of committed records, a partition ends at its first open transaction.
+    private Map<TopicPartition, Long> highWatermarks(List<TopicPartition> partitions) {
+        var properties =
+                properties(Map.of("default.api.timeout.ms", Long.toString(timeout.toMillis())));
+        properties.put("isolation.level", "read_uncommitted");
+        try (var consumer =
+                new KafkaConsumer<>(
+                        properties, new StringDeserializer(), new StringDeserializer())) {
+            return consumer.endOffsets(partitions);
+        }
     }
 }

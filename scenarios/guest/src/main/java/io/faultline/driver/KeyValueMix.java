@@ -4,6 +4,7 @@ import static io.faultline.driver.Placeholders.ID;
 import static io.faultline.driver.Placeholders.KEY;
 
 import io.faultline.driver.ClientSession.Decoder;
+import io.faultline.model.script.Action;
 
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,15 @@ final class KeyValueMix implements OperationMix {
             first = update(session);
         }
         read.requireVisible(first.get(ID), first);
+        // A service may answer for a missing key with a default instead of status 404.
+        for (var unwritten :
+                ids.keys().stream().filter(it -> !it.equals(first.get(KEY))).limit(1).toList()) {
+            try {
+                read.shape().learn(read.send(read.servers().getFirst(), Map.of(KEY, unwritten)));
+            } catch (RequestException _) {
+                // Such reads fail during the load too, and the history has their outcome.
+            }
+        }
     }
 
     private Map<String, String> update(ClientSession session)
@@ -44,8 +54,12 @@ final class KeyValueMix implements OperationMix {
 
     private void read(ClientSession session, String key)
             throws RequestException, InterruptedException {
-        session.call(
-                "read " + key, read, Map.of(KEY, key), response -> ids.own(read.values(response)));
+        session.call("read " + key, read, Map.of(KEY, key), response -> read.ids(response, ids));
+    }
+
+    @Override
+    public void write(ClientSession session) throws RequestException, InterruptedException {
+        update(session);
     }
 
     @Override

@@ -17,6 +17,9 @@ interface OperationMix {
     /// Makes the next operation.
     void step(ClientSession session) throws RequestException, InterruptedException;
 
+    /// Makes one call that changes the state.
+    void write(ClientSession session) throws RequestException, InterruptedException;
+
     /// The reads that together cover all that was written.
     List<Action> finalReads();
 }

@@ -6,16 +6,40 @@ final class RequestException extends Exception {
     private static final long serialVersionUID = 1;
     private static final int QUOTED = 160;
 
+    /// Why a request failed.
+    enum Cause {
+        /// The service is down, slow or busy. Waiting may help.
+        UNAVAILABLE,
+        /// The service rejected the request, or did not do what the client's settings say.
+        REJECTED,
+        /// The response reported success, but the client cannot read a result from it.
+        UNREADABLE
+    }
+
+    private final Cause reason;
     private final boolean isRefused;
 
     /// @param isRefused whether the request certainly had no effect
-    RequestException(String message, boolean isRefused) {
+    RequestException(Cause reason, String message, boolean isRefused) {
         super(message.replaceAll("\\s+", " ").strip());
+        this.reason = reason;
         this.isRefused = isRefused;
     }
 
     RequestException(String message) {
-        this(message, false);
+        this(Cause.UNAVAILABLE, message, false);
+    }
+
+    static RequestException rejected(String message) {
+        return new RequestException(Cause.REJECTED, message, false);
+    }
+
+    static RequestException unreadable(String message) {
+        return new RequestException(Cause.UNREADABLE, message, false);
+    }
+
+    Cause reason() {
+        return reason;
     }
 
     boolean isRefused() {

@@ -11,7 +11,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One operation of a service: its request, and where the result is in its response.
-record ServiceOperation(Transport transport, DriverArguments request) {
+record ServiceOperation(Transport transport, DriverArguments request, ResponseShape shape) {
+
+    ServiceOperation(Transport transport, DriverArguments request) {
+        this(transport, request, new ResponseShape());
+    }
+
+    /// Whether it replaces a value, so that a service cannot be expected to ignore a repetition.
+    boolean overwrites() {
+        return request.optional("overwrites").isPresent();
+    }
 
     List<String> servers() {
         return transport.servers(request);
@@ -51,7 +60,7 @@ record ServiceOperation(Transport transport, DriverArguments request) {
         } catch (PathNotFoundException _) {
             return Optional.empty();
         } catch (JsonPathException _) {
-            throw new RequestException(
+            throw RequestException.unreadable(
                     "'%s' must return JSON; got %s"
                             .formatted(name(), RequestException.quote(document)));
         }
@@ -61,9 +70,44 @@ record ServiceOperation(Transport transport, DriverArguments request) {
     List<String> values(List<String> documents) throws RequestException {
         var values = new ArrayList<String>();
         for (var document : documents) {
-            select(document).stream().flatMap(ServiceOperation::flatten).forEach(values::add);
+            for (var part : jsonLines(document)) {
+                select(part).stream().flatMap(ServiceOperation::flatten).forEach(values::add);
+            }
         }
         return values;
+    }
+
+    /// The lines of a document if each is a JSON value by itself, or else the whole document.
+    private static List<String> jsonLines(String document) {
+        var lines = document.lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
+        return lines.size() > 1
+                        && lines.stream()
+                                .allMatch(it ->
+                                        List.of("{}", "[]", "\"\"")
+                                                .contains(
+                                                        it.charAt(0)
+                                                                + it.substring(it.length() - 1)))
+                ? lines
+                : List.of(document);
+    }
+
+    /// A client's ids in a response, separated by spaces.
+    ///
+    /// @throws RequestException if it has none, and is unlike the responses during the warm-up
+    String ids(List<String> response, UniqueIds ids) throws RequestException {
+        var own = ids.own(values(response));
+        if (own.isEmpty()
+                && request.optional("topic").isEmpty()
+                && !response.stream().allMatch(shape::fits)) {
+            throw unreadable(response);
+        }
+        return own;
+    }
+
+    RequestException unreadable(List<String> response) {
+        return RequestException.unreadable(
+                "'%s' got %s, which has no id and is unlike the responses during the warm-up"
+                        .formatted(name(), RequestException.quote(response.getLast())));
     }
 
     static Stream<String> flatten(Object value) {
@@ -80,6 +124,7 @@ record ServiceOperation(Transport transport, DriverArguments request) {
         List<String> response = List.of();
         for (var server : servers()) {
             response = send(server, values);
+            shape.learn(response);
             isVisible |= values(response).contains(id);
         }
         if (!isVisible) {
@@ -88,7 +133,7 @@ record ServiceOperation(Transport transport, DriverArguments request) {
     }
 
     RequestException invisible(String id, List<String> response) {
-        return new RequestException(
+        return RequestException.rejected(
                 "the write of %s was acknowledged, but '%s' does not return it; check its request and 'ids'; got %s"
                         .formatted(
                                 id,

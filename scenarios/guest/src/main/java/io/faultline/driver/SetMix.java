@@ -3,6 +3,7 @@ package io.faultline.driver;
 import static io.faultline.driver.Placeholders.ID;
 
 import io.faultline.driver.ClientSession.Decoder;
+import io.faultline.model.script.Action;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ final class SetMix implements OperationMix {
     private final Optional<ServiceOperation> read;
     private final Optional<ServiceOperation> copy;
     private Map<String, String> first = Map.of();
+
+    /// Whether the response to a look-up contained the id during the warm-up.
+    private boolean repeatsId;
 
     SetMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
@@ -46,12 +50,16 @@ final class SetMix implements OperationMix {
         boolean isVisible = false;
         List<String> response = List.of();
         for (var server : lookup.servers()) {
-            if (isFound(unused, lookup.send(server, unused))) {
-                throw new RequestException(
+            var absent = lookup.send(server, unused);
+            lookup.shape().learn(absent);
+            if (isFound(unused, absent)) {
+                throw RequestException.rejected(
                         "'read' finds %s, which was never written; it must return status 404, or have 'ids'"
                                 .formatted(unused.get(ID)));
             }
             response = lookup.send(server, first);
+            lookup.shape().learn(response);
+            repeatsId |= ids.in(response).contains(first.get(ID));
             isVisible |= isFound(first, response);
         }
         if (!isVisible) {
@@ -62,9 +70,20 @@ final class SetMix implements OperationMix {
     private boolean isFound(Map<String, String> values, List<String> response)
             throws RequestException {
         var lookup = read.orElseThrow();
-        return lookup.hasSelector()
-                ? lookup.values(response).contains(values.get(ID))
-                : !response.isEmpty();
+        var id = values.get(ID);
+        if (lookup.hasSelector()) {
+            return List.of(lookup.ids(response, ids).split(" ")).contains(id);
+        }
+        var found = ids.in(response);
+        if (found.isEmpty()
+                && response.stream()
+                        .anyMatch(it ->
+                                repeatsId
+                                        ? !lookup.shape().fits(it)
+                                        : lookup.shape().isUnexpectedMarkup(it))) {
+            throw lookup.unreadable(response);
+        }
+        return repeatsId ? found.contains(id) : !response.isEmpty();
     }
 
     private Map<String, String> add(ClientSession session)
@@ -73,6 +92,11 @@ final class SetMix implements OperationMix {
         session.call(
                 "add " + ids.client() + " " + values.get(ID), write, values, Decoder.NO_RESULT);
         return values;
+    }
+
+    @Override
+    public void write(ClientSession session) throws RequestException, InterruptedException {
+        add(session);
     }
 
     @Override
@@ -105,7 +129,7 @@ final class SetMix implements OperationMix {
                                         endpoint,
                                         List.of(server),
                                         Map.of(),
-                                        response -> ids.own(endpoint.values(response))))
+                                        response -> endpoint.ids(response, ids)))
                 .toList();
     }
 }

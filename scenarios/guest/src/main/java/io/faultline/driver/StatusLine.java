@@ -5,7 +5,9 @@ import java.util.Optional;
 /// The lines by which a client reports its progress to the simulator.
 public enum StatusLine {
     WAITING("not ready: "),
+    MISCONFIGURED("not ready, check the settings: "),
     READY("ready"),
+    MISREAD("response not understood: "),
     UNREAD("final read failed: "),
     DONE("final reads complete");
 

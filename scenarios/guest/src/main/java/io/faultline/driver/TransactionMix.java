@@ -1,5 +1,7 @@
 package io.faultline.driver;
 
+import io.faultline.model.script.Action;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +83,11 @@ final class TransactionMix implements OperationMix {
     }
 
     @Override
+    public void write(ClientSession session) throws RequestException, InterruptedException {
+        run(session, List.of(next(false)));
+    }
+
+    @Override
     public void step(ClientSession session) throws RequestException, InterruptedException {
         var random = ThreadLocalRandom.current();
         run(
@@ -118,7 +125,7 @@ final class TransactionMix implements OperationMix {
                     && all.size() == steps.size()
                     && all.get(i) instanceof List<?> step
                     && step.size() == 3)) {
-                throw new RequestException(
+                throw RequestException.unreadable(
                         "'transaction' must return its operations, as in [[\"r\",\"k\",[1,2]]];"
                                 + " check 'values'; got "
                                 + RequestException.quote(response.getFirst()));

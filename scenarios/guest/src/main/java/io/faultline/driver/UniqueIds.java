@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -15,10 +17,12 @@ final class UniqueIds {
     private final String client;
     private final List<String> keys;
     private final AtomicLong count;
+    private final Pattern id;
 
     /// @param isRestart whether an earlier process may have used the first numbers
     UniqueIds(String client, int keys, boolean isRestart) {
         this.client = client;
+        id = Pattern.compile(Pattern.quote(client) + "-k\\d+-\\d+");
         this.keys = IntStream.rangeClosed(1, keys).mapToObj(i -> client + "-k" + i).toList();
         count =
                 new AtomicLong(
@@ -47,6 +51,14 @@ final class UniqueIds {
     /// The placeholders of a new write.
     Map<String, String> next(String key) {
         return Map.of(Placeholders.KEY, key, Placeholders.ID, key + "-" + nextNumber());
+    }
+
+    /// The client's ids anywhere in some documents.
+    List<String> in(List<String> documents) {
+        return documents.stream()
+                .flatMap(it -> id.matcher(it).results())
+                .map(MatchResult::group)
+                .toList();
     }
 
     /// Leaves out the data that the service had before, and that of other clients.

@@ -25,13 +25,6 @@ public enum Substitute {
         return "Faultline's substitute for " + original + ", built on " + library;
     }
 
-    /// The name of the check that the substitute on a host refused nothing.
-    public String check(String host) {
-        return this == ROCKSDB
-                ? "RocksDB on " + host + " supports all calls"
-                : host + " supports all requests";
-    }
-
     /// Tells the reader of a summary or report what was substituted on a host.
     public String notice(String host) {
         return this == ROCKSDB

@@ -37,7 +37,12 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     /// A run whose verdict leaves these assertions to the search.
     Run defer(Run run) {
         var judgements = run.result().verdict().judgements().stream().map(this::defer).toList();
-        return new Run(Changed.in(run.result(), "verdict", new Verdict(judgements)), run.remains());
+        return new Run(
+                Changed.in(
+                        run.result(),
+                        "verdict",
+                        new Verdict(judgements, run.result().verdict().notes())),
+                run.remains());
     }
 
     private Judgement defer(Judgement judgement) {

@@ -6,6 +6,7 @@ import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.FormerDefaults;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
@@ -21,10 +22,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// What cannot be asked of a system without partitions, which consists of the user's actors alone:
 /// whatever is said of partitions would hold there, and prove nothing.
-public record ActorsAlone(Bindings bindings, Problems problems) {
+public record ActorsAlone(Bindings bindings, Vocabulary vocabulary, Problems problems) {
 
     private static final List<String> EXPECTED =
             List.of(
@@ -46,7 +48,8 @@ public record ActorsAlone(Bindings bindings, Problems problems) {
         bindings.at("workload", Object.class).ifPresent(it -> refuse("workload", it.place()));
         bindings.at("protocol", Protocol.class).ifPresent(it -> checkParts(it.value()));
         for (var name : bindings.all(String.class)) {
-            boolean isExpected = EXPECTED.stream().anyMatch(name.path()::startsWith);
+            boolean isExpected =
+                    EXPECTED.stream().anyMatch(name.path()::startsWith) && isKnown(name.value());
             boolean isMetric =
                     name.path().startsWith("thresholds.")
                             && name.path().endsWith("#key")
@@ -60,6 +63,17 @@ public record ActorsAlone(Bindings bindings, Problems problems) {
                 refuse(name.value(), name.place());
             }
         }
+    }
+
+    /// An unknown name is reported as such, with a suggestion.
+    private boolean isKnown(String name) {
+        return Stream.of(
+                        vocabulary.always(),
+                        vocabulary.never(),
+                        vocabulary.diagnoses(),
+                        vocabulary.sometimes(),
+                        vocabulary.eventually())
+                .anyMatch(names -> names.isEmpty() || names.contains(name));
     }
 
     private boolean isOfPrograms(String name) {

@@ -35,7 +35,7 @@ public final class ScenarioChecks extends Checks {
                         new ThresholdChecks(bindings, vocabulary, problems),
                         new DataChecks(bindings, problems))
                 .forEach(Checks::check);
-        new ActorsAlone(bindings, problems).check();
+        new ActorsAlone(bindings, vocabulary, problems).check();
     }
 
     private void checkVersion() {

@@ -80,6 +80,9 @@ public final class ClientProcess {
                 });
         add("operations", List.copyOf(client.operations().keySet()));
         client.operations().forEach(this::addRequest);
+        if (ClientWorkload.of(client.operations().keySet()) == ClientWorkload.REGISTERS) {
+            add("write.overwrites", true);
+        }
     }
 
     private void addRequest(String name, RequestTemplate request) {

@@ -47,7 +47,7 @@ final class ClientPhases {
         var load = scenario.programs().flatMap(it -> it.load(scenario.phases(), scenario.seed()));
         boolean probes =
                 load.isPresent()
-                        || scenario.expect().progress().flatMap(OptionalLimit::limit).isPresent();
+                        || !scenario.expect().progress().equals(Optional.of(OptionalLimit.OFF));
         scenario.clients()
                 .ifPresent(all ->
                         all.clients()

@@ -2,6 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
 
 import java.util.ArrayList;
@@ -14,6 +15,13 @@ public final class Checks {
     private static final List<Check> ALL =
             List.of(
                     run -> run.falseStart().map(FalseStart::judgement).stream().toList(),
+                    run ->
+                            run.scenario()
+                                    .clients()
+                                    .map(it ->
+                                            new ClientJudge(it, run.trace(), run.clients())
+                                                    .judge(run.isComplete()))
+                                    .orElse(List.of()),
                     new ObservationCheck(),
                     new OccurrenceCheck(),
                     new GoalCheck(),
@@ -35,7 +43,24 @@ public final class Checks {
     public static Verdict verdict(FinishedRun run) {
         var results = new ArrayList<Judgement>();
         ALL.forEach(check -> results.addAll(check.judge(run)));
-        run.scenario().programs().ifPresent(it -> new LaunchNotes(it, run.trace()).addTo(results));
-        return new Verdict(new Validity(run).apply(results));
+        var notes = notes(run);
+        LaunchHints.addTo(results, notes, run.trace());
+        return new Verdict(new Validity(run).apply(results), notes);
+    }
+
+    private static List<Note> notes(FinishedRun run) {
+        var notes = new ArrayList<>(SubstituteChecks.notes(run.trace()));
+        NativeCodeNote.of(run.trace()).ifPresent(notes::add);
+        run.scenario()
+                .programs()
+                .ifPresent(it -> notes.addAll(new LaunchNotes(it, run.trace()).notes()));
+        var servers = run.clients().ignoredServers();
+        if (!servers.isEmpty()) {
+            notes.add(
+                    new Note(
+                            "client history",
+                            "ignores the call lines of servers: " + String.join(", ", servers)));
+        }
+        return notes;
     }
 }

@@ -59,12 +59,8 @@ final class ClientJudge {
     /// @param isComplete whether the run reached its end
     List<Judgement> judge(boolean isComplete) {
         return lacking(StatusLine.READY)
-                .map(name ->
-                        open(
-                                CheckKind.CLIENTS_READY,
-                                name,
-                                StatusLine.WAITING,
-                                "; if the service is only slow, raise clients.readyWithin"))
+                .map(this::notReady)
+                .or(this::misread)
                 .or(() ->
                         lacking(StatusLine.DONE)
                                 .filter(_ -> isComplete)
@@ -78,6 +74,32 @@ final class ClientJudge {
                 .or(() -> withoutLoad().filter(_ -> isComplete))
                 .stream()
                 .toList();
+    }
+
+    /// Waiting longer helps only if the last failure was that of an unavailable service.
+    private Judgement notReady(String client) {
+        return last(client, StatusLine.MISCONFIGURED) > last(client, StatusLine.WAITING)
+                ? open(CheckKind.CLIENTS_READY, client, StatusLine.MISCONFIGURED, "")
+                : open(
+                        CheckKind.CLIENTS_READY,
+                        client,
+                        StatusLine.WAITING,
+                        "; if the service is only slow, raise clients.readyWithin");
+    }
+
+    /// A response that was not understood may have hidden an anomaly.
+    private Optional<Judgement> misread() {
+        return clients.names().stream()
+                .filter(name -> last(name, StatusLine.MISREAD) > last(name, StatusLine.READY))
+                .findFirst()
+                .map(name -> open(CheckKind.RESPONSES_UNDERSTOOD, name, StatusLine.MISREAD, ""));
+    }
+
+    /// The trace index of a client's last line of a kind; -1 if there is none.
+    private int last(String client, StatusLine status) {
+        return Optional.ofNullable(lastLines.get(client).get(status))
+                .map(Trace.Entry::index)
+                .orElse(-1);
     }
 
     /// The write that proves a service ready must not be all that the checks have seen.

@@ -84,21 +84,31 @@ final class DefaultProgressBound {
     /// The bound for a wait in nanoseconds; empty if stored data was damaged before it.
     OptionalLong of(ClientStall stall) {
         long since = stall.span().from();
+        if (isDamaged(since)) {
+            return OptionalLong.empty();
+        }
         long lingering = 0;
-        for (var entry : trace.only(FaultTookEffect.class, FaultHealed.class)) {
+        for (var entry : trace.only(FaultHealed.class)) {
             if (entry.time().nanos() > since) {
                 break;
             }
-            if (entry.what() instanceof FaultHealed healed) {
-                long over = entry.time().nanos() + afterEffects(fault(healed.fault()));
-                lingering = Math.max(lingering, over - since);
-            } else if (DAMAGING.contains(
-                    fault(((FaultTookEffect) entry.what()).fault()).getClass())) {
-                return OptionalLong.empty();
-            }
+            var healed = fault(((FaultHealed) entry.what()).fault());
+            lingering = Math.max(lingering, entry.time().nanos() + afterEffects(healed) - since);
         }
         long backoff = nextRetry(stall) - since + AFTER_BACKOFF;
         return OptionalLong.of(Math.max(BASE, backoff) + usual.orElse(0) + lingering);
+    }
+
+    /// Whether a fault had damaged stored data by a given time.
+    boolean isDamaged(long until) {
+        for (var entry : trace.only(FaultTookEffect.class)) {
+            if (entry.time().nanos() <= until
+                    && DAMAGING.contains(
+                            fault(((FaultTookEffect) entry.what()).fault()).getClass())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Fault fault(int number) {

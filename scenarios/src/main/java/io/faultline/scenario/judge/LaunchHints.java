@@ -6,6 +6,7 @@ import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
 
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -36,9 +37,10 @@ final class LaunchHints {
 
     private LaunchHints() {}
 
-    static void addTo(List<Judgement> judgements, Trace trace) {
-        closedPackage(judgements, trace).ifPresent(hint -> add(judgements, "JVM options", hint));
-        earlyClock(trace).ifPresent(hint -> add(judgements, "start date", hint));
+    static void addTo(List<Judgement> judgements, List<Note> notes, Trace trace) {
+        closedPackage(judgements, trace)
+                .ifPresent(hint -> add(judgements, notes, "JVM options", hint));
+        earlyClock(trace).ifPresent(hint -> add(judgements, notes, "start date", hint));
     }
 
     /// A certificate that was made for the scenario is usually newer than the default start date.
@@ -104,13 +106,14 @@ final class LaunchHints {
     }
 
     /// Appends a hint to the first check that does not hold, or else adds it as a note.
-    static void add(List<Judgement> judgements, String name, String hint) {
+    private static void add(
+            List<Judgement> judgements, List<Note> notes, String name, String hint) {
         IntStream.range(0, judgements.size())
                 .filter(i -> judgements.get(i).answer() != Answer.HELD)
                 .findFirst()
                 .ifPresentOrElse(
                         i -> judgements.set(i, withHint(judgements.get(i), hint)),
-                        () -> judgements.add(LaunchNotes.note(name, hint)));
+                        () -> notes.add(new Note(name, hint)));
     }
 
     private static Judgement withHint(Judgement judgement, String hint) {

@@ -4,10 +4,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
-import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.CheckKind;
-import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.program.JvmOptionSettings;
 
@@ -28,23 +25,25 @@ public record LaunchNotes(Programs programs, Trace trace) {
             "instrumented application classes as they were loaded, but not those of the JDK, such"
                     + " as java.net.http and executors";
 
-    /// Adds the notes as checks that hold, and hints to the checks that do not.
-    public void addTo(List<Judgement> judgements) {
-        LaunchHints.addTo(judgements, trace);
+    public List<Note> notes() {
+        var notes = new ArrayList<Note>();
         var ignored =
                 programs.code().stream()
                         .flatMap(it -> programs.launch(it.name()).ignored(it::places).stream())
                         .toList();
         if (!ignored.isEmpty()) {
-            judgements.add(
-                    note("JVM options", "without effect: " + JvmOptionSettings.describe(ignored)));
+            notes.add(
+                    new Note(
+                            "JVM options",
+                            "without effect: " + JvmOptionSettings.describe(ignored)));
         }
         if (trace.has(AgentStarted.class)) {
-            judgements.add(note("Java agents", AGENT_LIMITS));
+            notes.add(new Note("Java agents", AGENT_LIMITS));
         }
         if (trace.has(SubprocessExited.class) || trace.has(SubprocessNotFound.class)) {
-            judgements.add(note("subprocesses", subprocesses()));
+            notes.add(new Note("subprocesses", subprocesses()));
         }
+        return notes;
     }
 
     private String subprocesses() {
@@ -75,9 +74,5 @@ public record LaunchNotes(Programs programs, Trace trace) {
                 .collect(
                         Collectors.joining(
                                 "', '", "'", more > 0 ? "' and " + more + " more" : "'"));
-    }
-
-    static Judgement note(String name, String text) {
-        return new Judgement(CheckKind.NOTE.of(name), Concern.COVERAGE, Answer.HELD, text);
     }
 }

@@ -2,10 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
-import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.CheckKind;
-import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
 
 import java.util.ArrayList;
 import java.util.Optional;
@@ -16,8 +13,8 @@ public final class NativeCodeNote {
 
     private NativeCodeNote() {}
 
-    /// Returns a check that holds, unless no program used native code.
-    public static Optional<Judgement> of(Trace trace) {
+    /// Empty if no program used native code.
+    public static Optional<Note> of(Trace trace) {
         var real = new TreeSet<String>();
         var simulated = new TreeSet<String>();
         trace.all(NativeCodeUsed.class)
@@ -31,11 +28,6 @@ public final class NativeCodeNote {
         }
         return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Judgement(
-                                CheckKind.NOTE.of("native code"),
-                                Concern.COVERAGE,
-                                Answer.HELD,
-                                String.join("; ", parts)));
+                : Optional.of(new Note("native code", String.join("; ", parts)));
     }
 }

@@ -6,7 +6,6 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.Found;
-import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -30,12 +29,11 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
     /// The results of the checks that do not hold.
     static List<Judgement> judge(FinishedRun run) {
         return run.scenario().programs().isPresent() || run.trace().has(ProgramObserved.class)
-                ? new ProgramJudge(run.scenario(), run.trace())
-                        .failed(run.clients(), run.isComplete())
+                ? new ProgramJudge(run.scenario(), run.trace()).failed(run.isComplete())
                 : List.of();
     }
 
-    private List<Judgement> failed(ClientHistory history, boolean isComplete) {
+    private List<Judgement> failed(boolean isComplete) {
         var judgements = new ArrayList<Judgement>();
         Stream.of(Occurrence.ASSERTION_FAILED, Occurrence.THREAD_DEADLOCK)
                 .filter(occurrence -> !isNamed(occurrence))
@@ -46,10 +44,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                 .filter(stuck -> !hasDeadlock(stuck.entry().actor()))
                 .map(StuckThread::judgement)
                 .ifPresent(judgements::add);
-        scenario.clients()
-                .ifPresent(it ->
-                        judgements.addAll(new ClientJudge(it, trace, history).judge(isComplete)));
-        NativeCodeNote.of(trace).ifPresent(judgements::add);
+
         if (isComplete) {
             scenario.programs().ifPresent(programs -> judgements.addAll(unstarted(programs)));
         }

@@ -57,6 +57,7 @@ public final class ProgressJudge {
     private final List<Interval> periods;
     private final List<CallSeries> kinds;
     private final DefaultProgressBound byDefault;
+    private final Optional<Judgement> failedWrites;
     private final List<ClientStall> stalls = new ArrayList<>();
 
     private ProgressJudge(Scenario scenario, Trace trace, ClientHistory history, long end) {
@@ -79,8 +80,13 @@ public final class ProgressJudge {
         long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
         kinds =
                 CallSeries.byKind(
-                        series, it -> declared.contains(it.call().client()) && it.from() >= verify);
+                        series,
+                        it ->
+                                declared.contains(it.call().client())
+                                        && it.from() >= verify
+                                        && !it.call().writes());
         byDefault = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
+        failedWrites = failedWrites(all);
         for (var calls : series) {
             if (configured.isPresent()
                     || byDefault.hasWorked() && !calls.neverWorked(disruptions.firstFault())) {
@@ -92,6 +98,33 @@ public final class ProgressJudge {
                 }
             }
         }
+    }
+
+    /// The worst result of a declared client whose writes failed until the run ended.
+    private Optional<Judgement> failedWrites(List<ClientCall> calls) {
+        if (configured.isEmpty() && byDefault.isDamaged(end)) {
+            return Optional.empty();
+        }
+        long bound = configured.orElse(WriteAvailability.DEFAULT_BOUND);
+        return new Interval(0, end)
+                .without(disruptions.all()).stream()
+                        .filter(it -> it.to() == end)
+                        .map(period -> new WriteAvailability(trace, calls, period, bound))
+                        .flatMap(check ->
+                                declared.stream()
+                                        .flatMap(client ->
+                                                check
+                                                        .judge(client)
+                                                        .map(it ->
+                                                                it.about(
+                                                                        Stream.concat(
+                                                                                        Stream.of(
+                                                                                                client),
+                                                                                        servers(
+                                                                                                client))
+                                                                                .toList()))
+                                                        .stream()))
+                        .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED));
     }
 
     /// The check of a run that ended at a given time; empty if it is off, or if there are no
@@ -111,6 +144,9 @@ public final class ProgressJudge {
         var violation = violation();
         if (violation.isPresent()) {
             return violation.map(this::violated);
+        }
+        if (failedWrites.isPresent()) {
+            return failedWrites;
         }
         var doubt = doubt(kinds);
         var held = doubt.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
@@ -156,7 +192,7 @@ public final class ProgressJudge {
 
     /// A wait or a silence that never ended, and that the default check could not decide.
     public Optional<Found> found() {
-        if (configured.isPresent() || violation().isPresent()) {
+        if (configured.isPresent() || violation().isPresent() || failedWrites.isPresent()) {
             return Optional.empty();
         }
         return undecided()
@@ -358,8 +394,8 @@ public final class ProgressJudge {
                                                 unchecked())));
     }
 
-    /// Declared clients stop writing when chaos ends. If the last fault lasts as long, only their
-    /// final reads show a recovery, which is a weaker result with a name of its own.
+    /// Declared clients stop writing at their first success after chaos. If a fault lasts longer,
+    /// only their final reads show a recovery, which is a weaker result.
     private Optional<Judgement> readsHeld() {
         var tried = kinds.stream().filter(it -> !hasStoppedWriting(it)).toList();
         return kinds.stream()
@@ -371,7 +407,7 @@ public final class ProgressJudge {
                                 CheckKind.READ_PROGRESS.id(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
-                                "%s began no write after the last fault; set expect.progress to check writes too%s"
+                                "%s began no write after the last fault; end the faults within phases.chaos to check writes too%s"
                                         .formatted(writes.client(), unchecked())));
     }
 

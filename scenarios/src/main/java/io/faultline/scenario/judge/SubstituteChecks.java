@@ -3,12 +3,13 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
 import io.faultline.substitute.Substitute;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,50 +21,59 @@ public final class SubstituteChecks {
 
     private SubstituteChecks() {}
 
-    /// Returns a check for each substitute.
+    /// A substitute on a host, and the first request that it refused.
+    private record Use(String host, Substitute substitute, Optional<Trace.Entry> refusal) {}
+
+    /// Returns an inconclusive result for each substitute that refused a request.
     public static List<Judgement> of(Trace trace) {
-        var checks = new LinkedHashMap<String, Judgement>();
+        return uses(trace).stream()
+                .flatMap(use -> use.refusal.map(it -> unsupported(use, it)).stream())
+                .toList();
+    }
+
+    static List<Note> notes(Trace trace) {
+        return uses(trace).stream()
+                .map(it -> new Note("substitute", it.substitute.notice(it.host)))
+                .toList();
+    }
+
+    private static Collection<Use> uses(Trace trace) {
+        var uses = new LinkedHashMap<String, Use>();
         var substitutes = Substitute.values();
         for (var entry : trace.only(Printed.class)) {
             var line = ((Printed) entry.what()).line();
             for (int i = 0; line.startsWith("Faultline") && i < substitutes.length; i++) {
-                var known = checks.get(entry.actor());
+                var known = uses.get(entry.actor());
                 if (known == null && line.equals(substitutes[i].banner())) {
-                    checks.put(entry.actor(), supported(entry.actor(), substitutes[i]));
+                    uses.put(
+                            entry.actor(),
+                            new Use(entry.actor(), substitutes[i], Optional.empty()));
                 } else if (known != null
-                        && known.answer() == Answer.HELD
+                        && known.refusal.isEmpty()
                         && line.startsWith(substitutes[i].refusal())) {
-                    checks.put(entry.actor(), unsupported(known.check(), line, entry));
+                    uses.put(known.host, new Use(known.host, known.substitute, Optional.of(entry)));
                 }
             }
         }
-        return List.copyOf(checks.values());
+        return uses.values();
     }
 
     static Optional<Limitation> firstRefusal(Trace trace) {
         return of(trace).stream()
-                .filter(check -> check.witness().isPresent())
                 .min(Comparator.comparingInt(check -> check.witness().getAsInt()))
                 .map(check -> new Limitation(check, trace.get(check.witness().getAsInt()).time()));
     }
 
-    private static Judgement supported(String host, Substitute substitute) {
+    private static Judgement unsupported(Use use, Trace.Entry refusal) {
+        var kind =
+                use.substitute == Substitute.ROCKSDB
+                        ? CheckKind.SUPPORTED_ROCKSDB_CALLS
+                        : CheckKind.SUPPORTED_REQUESTS;
         return new Judgement(
-                (substitute == Substitute.ROCKSDB
-                                ? CheckKind.SUPPORTED_ROCKSDB_CALLS
-                                : CheckKind.SUPPORTED_REQUESTS)
-                        .of(host),
-                Concern.COVERAGE,
-                Answer.HELD,
-                substitute.notice(host));
-    }
-
-    private static Judgement unsupported(CheckId check, String line, Trace.Entry entry) {
-        return new Judgement(
-                check,
+                kind.of(use.host),
                 Concern.COMPLETION,
                 Answer.INCONCLUSIVE,
-                line + " (a limitation of Faultline)",
-                OptionalInt.of(entry.index()));
+                ((Printed) refusal.what()).line() + " (a limitation of Faultline)",
+                OptionalInt.of(refusal.index()));
     }
 }

@@ -1,12 +1,22 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.model.Kind;
 import io.faultline.report.Found;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.invariant.Invariant;
+import io.faultline.report.invariant.history.HistoryCheck;
+import io.faultline.report.invariant.history.IsolationLevel;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Judge;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// What went wrong in a run although no expectation covers it. It does not change the verdict.
@@ -39,7 +49,36 @@ public record UnexpectedFindings(FinishedRun run) {
             }
         }
         new ProgramJudge(run.scenario(), mandates.trace()).uncaught().ifPresent(breaches::add);
+        lostAppends().ifPresent(breaches::add);
         return Found.of(run.findings(), this::isNamed, breaches, run.end());
+    }
+
+    /// Isolation levels that ignore real time allow a database to end without committed data.
+    private Optional<Found> lostAppends() {
+        var expect = run.expect();
+        var durable =
+                Stream.of(
+                                HistoryCheck.AT_LEAST_ONCE,
+                                HistoryCheck.EXACTLY_ONCE,
+                                HistoryCheck.STRICT_SERIALIZABLE)
+                        .map(Kind::name)
+                        .toList();
+        if (Stream.of(expect.always(), expect.breaks(), expect.tolerates())
+                .flatMap(List::stream)
+                .anyMatch(durable::contains)) {
+            return Optional.empty();
+        }
+        var check = CheckKind.INVARIANT.of(durable.getFirst());
+        return IsolationLevel.lostAppends(run.clients()).stream()
+                .findFirst()
+                .map(loss ->
+                        new Judgement(
+                                check,
+                                Concern.SAFETY,
+                                Answer.VIOLATED,
+                                loss.sentence(),
+                                OptionalInt.of(loss.entry())))
+                .map(it -> Found.of(check.key(), Harm.DATA, it, run.trace()));
     }
 
     private boolean isNamed(Invariant promise) {

@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ record Validity(FinishedRun run) {
     List<Judgement> apply(List<Judgement> checked) {
         var results = new ArrayList<>(checked);
         run.falseStart().ifPresent(start -> afterFalseStart(start, results));
+        results.replaceAll(this::afterPartialList);
         if (!run.isComplete()) {
             afterEarlyEnd(results);
         }
@@ -38,6 +40,22 @@ record Validity(FinishedRun run) {
                                 "not tested because %s exited early: %s"
                                         .formatted(start.program(), it.remark()))
                         : it);
+    }
+
+    /// A list that looks like one page proves no loss, unless a fault explains its length.
+    private Judgement afterPartialList(Judgement result) {
+        return result.anomaly()
+                .filter(_ -> result.answer() == Answer.VIOLATED)
+                .flatMap(it -> PartialList.behind(it, run))
+                .filter(list -> !list.mayBeLoss() && !list.hasDuplicates())
+                .map(list ->
+                        new Judgement(
+                                result.check(),
+                                Concern.COMPLETION,
+                                Answer.INCONCLUSIVE,
+                                result.finding() + "; but " + list.sentence(),
+                                result.witness()))
+                .orElse(result);
     }
 
     /// An observed violation stands, but whatever was not observed might still have come.

@@ -63,6 +63,13 @@ public final class ClientCall {
         return call.mutates();
     }
 
+    /// Whether it asks for a change, whatever its result. A transaction does only if it appends.
+    public boolean writes() {
+        return call.is(Operation.TRANSACTION)
+                ? !Transaction.of(call.opened()).steps().isEmpty()
+                : call.opened().mutates();
+    }
+
     /// The server that a `list` asked.
     public Optional<String> server() {
         return call.is(Operation.LIST) ? call.values().stream().findFirst() : Optional.empty();

@@ -247,7 +247,7 @@ public final class ClientHistory {
             return Optional.empty();
         }
         return Optional.of(
-                "%s was asked for '%s' %s and never responded%s, so its entries were not checked"
+                "%s was asked for '%s' %s and never returned it%s, so its entries were not checked"
                         .formatted(
                                 server,
                                 asked.getFirst().object(),

@@ -125,6 +125,7 @@ final class Delivery {
                             .filter(it -> it.items().stream().anyMatch(written::contains))
                             .count();
             anomalies.addAll(refusedButStored(history.object(), written, answers));
+            neverWritten(written, answers).ifPresent(anomalies::add);
         }
         return Outcome.of(
                 anomalies,
@@ -136,6 +137,27 @@ final class Delivery {
                                                         + " written, so nothing was checked"))
                         : log.gap(),
                 "no write was duplicated (%s)".formatted(Quantity.count(reads, "read")));
+    }
+
+    /// A service may hold other data, but the ids of a declared client come only from its writes.
+    private Optional<Anomaly> neverWritten(Set<String> written, List<Call> reads) {
+        for (var read : reads) {
+            for (var item : read.items()) {
+                if (item.startsWith(read.client() + "-k")
+                        && !written.contains(item)
+                        && log.refused().stream().noneMatch(it -> it.values().contains(item))) {
+                    return Optional.of(
+                            new Anomaly(
+                                    read.end(),
+                                    "%s has '%s', which no client wrote to it"
+                                            .formatted(Durability.place(read), item),
+                                    List.of(read.begin()),
+                                    List.of(item),
+                                    read.servers().collect(Collectors.toSet())));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private List<Anomaly> refusedButStored(String object, Set<String> written, List<Call> reads) {

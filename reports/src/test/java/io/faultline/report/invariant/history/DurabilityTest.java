@@ -39,9 +39,9 @@ class DurabilityTest {
                     list s n1 >; add s a >                                 | inconclusive: 's' was written, but no read
                     write x 1 >; read x > 1                                | inconclusive: no client reported
                     add s a >; list s n1 > a; put s b >                    | inconclusive: the line 'call 103: put s b'
-                    add s a >; list s n1 > a; call 1: list s n2            | inconclusive: n2 was asked for 's' 1 time and never responded
+                    add s a >; list s n1 > a; call 1: list s n2            | inconclusive: n2 was asked for 's' 1 time and never returned it
                     add s a >; list s n1 > a; call 1: list s n1            | held
-                    add s a >; list s n1 > a; @n1 crash; call 1: list s n1 | inconclusive: n1 was asked for 's' 1 time and never responded after its last crash
+                    add s a >; list s n1 > a; @n1 crash; call 1: list s n1 | inconclusive: n1 was asked for 's' 1 time and never returned it after its last crash
                     add s a >; list s n1 >; call 1: list s n2              | violated
                     """)
     void acknowledgedItemsAreStoredOnce(String steps, String expected) {

@@ -1,0 +1,36 @@
+package io.faultline.driver;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// Recognises a response that says that it is one page of a longer list.
+final class Pagination {
+
+    private static final List<String> MORE = List.of("hasNext", "hasMore", "has_more", "has_next");
+    private static final List<String> CURSORS =
+            List.of("next", "nextPageToken", "nextCursor", "next_cursor", "next_page_token");
+
+    private Pagination() {}
+
+    /// Whether a `Link` header (RFC 8288) has the relation `next`.
+    static boolean linksToNext(List<String> headers) {
+        return headers.stream()
+                .flatMap(it -> Stream.of(it.split("[;,]")))
+                .map(it -> it.split("=", 2))
+                .filter(it -> it.length == 2 && it[0].strip().equalsIgnoreCase("rel"))
+                .anyMatch(it ->
+                        List.of(it[1].strip().toLowerCase(Locale.ROOT).split("[\" ]"))
+                                .contains("next"));
+    }
+
+    /// Whether a JSON object has a field that announces a further page.
+    static boolean announcesNext(String body) {
+        var fields = ResponseShape.fields(body);
+        return MORE.stream().map(fields::get).anyMatch(Boolean.TRUE::equals)
+                || CURSORS.stream()
+                        .map(fields::get)
+                        .anyMatch(it -> it instanceof String cursor && !cursor.isEmpty())
+                || fields.get("totalPages") instanceof Number pages && pages.intValue() > 1;
+    }
+}

@@ -1,0 +1,105 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.model.history.Operation;
+import io.faultline.report.invariant.history.Anomaly;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.text.Quantity;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// A declared client's list that has exactly the oldest or the newest of the acknowledged writes,
+/// as a page or a limited query would.
+///
+/// @param size the number of the client's ids in it
+/// @param mayBeLoss whether a fault explains it at least as well as a limit
+record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLoss) {
+
+    /// Shorter lists are no pages. Most page sizes are multiples of this, or powers of two.
+    private static final int SMALLEST_PAGE = 5;
+
+    /// The list behind an anomaly, if it is of this kind.
+    static Optional<PartialList> behind(Anomaly anomaly, FinishedRun run) {
+        return run.clients().calls().stream()
+                .filter(it -> it.end().equals(Optional.of(anomaly.entry())))
+                .filter(it -> it.kind() == Operation.LIST || it.kind() == Operation.SCAN)
+                .filter(it -> isOverHttp(it, run))
+                .findFirst()
+                .flatMap(read -> of(read, anomaly, run));
+    }
+
+    private static boolean isOverHttp(ClientCall read, FinishedRun run) {
+        return run.scenario()
+                .clients()
+                .map(it -> it.clients().get(read.client()))
+                .flatMap(it -> read.kind() == Operation.LIST ? it.list() : it.copy())
+                .filter(it -> it.topic().isEmpty())
+                .isPresent();
+    }
+
+    private static Optional<PartialList> of(ClientCall read, Anomaly anomaly, FinishedRun run) {
+        var items = Set.copyOf(read.items());
+        var writes =
+                run.clients().calls().stream()
+                        .filter(it ->
+                                it.client().equals(read.client()) && it.kind() == Operation.ADD)
+                        .filter(it ->
+                                it.status() == ClientCall.Status.OK
+                                        && it.end().orElseThrow() < read.begin())
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> it.written().filter(items::contains).isPresent()));
+        var listed = writes.get(true);
+        var missing = writes.get(false);
+        boolean isAboutMissing =
+                missing.stream().anyMatch(it -> anomaly.calls().contains(it.begin()));
+        if (listed.size() < SMALLEST_PAGE || !isAboutMissing) {
+            return Optional.empty();
+        }
+        boolean isOldest = precede(listed, missing);
+        if (!isOldest && !precede(missing, listed)) {
+            return Optional.empty();
+        }
+        var before = isOldest ? listed : missing;
+        var after = isOldest ? missing : listed;
+        var boundary =
+                new Interval(
+                        run.trace().get(before.getLast().begin()).time().nanos(),
+                        run.trace().get(after.getFirst().end().orElseThrow()).time().nanos());
+        var faults =
+                new Disruptions(
+                        run.scenario().programs().orElseThrow(),
+                        Set.of(read.client()),
+                        run.trace(),
+                        run.end().nanos());
+        boolean isAtFault =
+                faults.all().stream()
+                        .anyMatch(it ->
+                                it.from() <= boundary.to()
+                                        && it.to() >= boundary.from()
+                                        && it.to() >= faults.firstFault());
+        boolean isPageSize =
+                items.size() % SMALLEST_PAGE == 0 || Integer.bitCount(items.size()) == 1;
+        boolean hasFaults = faults.firstFault() < run.end().nanos();
+        return Optional.of(
+                new PartialList(
+                        read, items.size(), isOldest, isAtFault || hasFaults && !isPageSize));
+    }
+
+    /// Whether no call of the second group returned before one of the first began.
+    private static boolean precede(List<ClientCall> first, List<ClientCall> second) {
+        return second.stream().allMatch(it -> it.end().orElseThrow() > first.getLast().begin());
+    }
+
+    /// A duplicate is a violation even in a partial list.
+    boolean hasDuplicates() {
+        return read.items().size() > size;
+    }
+
+    String sentence() {
+        return "the response has exactly the %s %s ids, so it may be paginated or truncated; if so, request all items"
+                .formatted(isOldest ? "first" : "last", Quantity.count(size));
+    }
+}

@@ -1,0 +1,83 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Checks that a service accepts the writes of declared clients again once the faults have healed.
+/// These clients keep writing after chaos until they succeed, so a run that ends with failed writes
+/// has not shown a recovery.
+///
+/// @param period the last fault-free period, which lasts until the end of the run
+/// @param bound for how long writes may fail while reads succeed
+record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, long bound) {
+
+    /// The default phases leave 30 s after chaos, less the time of the last call.
+    static final long DEFAULT_BOUND = Duration.ofSeconds(25).toNanos();
+
+    private static final int QUOTED = 160;
+
+    /// Empty if the client's last write succeeded, or none ever did.
+    Optional<Judgement> judge(String client) {
+        var own =
+                calls.stream()
+                        .filter(it -> it.client().equals(client) && it.end().isPresent())
+                        .toList();
+        var success =
+                own.stream()
+                        .filter(it -> it.writes() && it.status() == Status.OK)
+                        .mapToLong(this::end)
+                        .max();
+        long from = Math.max(period.from(), success.orElse(Long.MAX_VALUE));
+        var later = own.stream().filter(it -> trace.get(it.begin()).time().nanos() > from).toList();
+        var failed = later.stream().filter(ClientCall::writes).toList();
+        if (failed.size() < 2) {
+            return Optional.empty();
+        }
+        var last = failed.getLast();
+        int witness = last.end().orElseThrow();
+        boolean isReadable =
+                later.stream().anyMatch(it -> it.status() == Status.OK && end(it) < end(last));
+        boolean isViolated = isReadable && end(last) - from >= bound;
+        var finding =
+                "%s had no successful write from %s to %s, with no fault active: %s failed, the last with '%s'; %s"
+                        .formatted(
+                                client,
+                                new SimTime(from),
+                                new SimTime(end(last)),
+                                Quantity.count(failed.size(), "write"),
+                                quoted(witness),
+                                isViolated
+                                        ? "reads succeeded meanwhile; if such failures are correct,"
+                                                + " set expect.progress: off"
+                                        : "if the service is only slow to recover, raise"
+                                                + " phases.quiet");
+        return Optional.of(
+                new Judgement(
+                        CheckKind.CLIENT_PROGRESS.id(),
+                        Concern.LIVENESS,
+                        isViolated ? Answer.VIOLATED : Answer.INCONCLUSIVE,
+                        finding,
+                        OptionalInt.of(witness)));
+    }
+
+    private long end(ClientCall call) {
+        return trace.get(call.end().orElseThrow()).time().nanos();
+    }
+
+    private String quoted(int entry) {
+        var line = trace.get(entry).what().toString();
+        return line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line;
+    }
+}
