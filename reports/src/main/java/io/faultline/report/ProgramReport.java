@@ -29,6 +29,7 @@ final class ProgramReport {
         var result = withShortSentences(whole);
         var above = Html.part();
         HtmlReport.banner(result, above);
+        run.impact().ifPresent(table -> table.write(above));
         var below = Html.part();
         HtmlReport.expectations(result, below);
         HtmlReport.findings(result, below);
@@ -66,7 +67,8 @@ final class ProgramReport {
                 result.found().stream()
                         .map(it -> Changed.in(it, "sentence", Excerpts.sentence(it.sentence())))
                         .toList();
-        return Changed.in(result, "verdict", new Verdict(checks), "found", found);
+        return Changed.in(
+                result, "verdict", new Verdict(checks, result.verdict().notes()), "found", found);
     }
 
     private static void threadFailures(Result result, Html html) {

@@ -4,7 +4,7 @@ import io.faultline.kernel.Outcome;
 import io.faultline.model.Kind;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.FaultImpact;
-import io.faultline.report.impact.Impact;
+import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.impact.ImpactWording;
 import io.faultline.report.metric.Part;
 import io.faultline.report.metric.ProgramMetrics;
@@ -12,6 +12,7 @@ import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tag;
+import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
@@ -63,9 +64,15 @@ public record TextSummary(boolean colour) {
                         + result.scenario()
                         + reason(result, failures));
         lines.add("");
-        int room = MAX_LINES - lines.size();
-        result.impact().ifPresent(impact -> impact(impact, lines));
+        int heading = lines.size();
+        int room = MAX_LINES - heading;
+        result.impact().map(ImpactWording::table).ifPresent(table -> impact(table, lines));
+        result.programs().flatMap(ProgramRun::impact).ifPresent(table -> impact(table, lines));
+        int most = MAX_LINES + (result.impact().isPresent() ? 0 : lines.size() - heading);
         var below = new ArrayList<String>();
+        result.verdict()
+                .notes()
+                .forEach(note -> below.add("  note  " + note.topic() + ": " + note.text()));
         found(result, below);
         var stacks = ThreadFailure.text(failures);
         below.addAll(stacks);
@@ -75,7 +82,7 @@ public record TextSummary(boolean colour) {
         int afterTable = below.size();
         facts(result, below);
         judgements(result.verdict().byUrgency(), room - below.size() + stacks.size(), lines);
-        if (lines.size() + below.size() - stacks.size() > MAX_LINES) {
+        if (lines.size() + below.size() - stacks.size() > most) {
             below.subList(table, afterTable).clear(); // the impact takes the place of the latencies
         }
         lines.addAll(below);
@@ -152,8 +159,8 @@ public record TextSummary(boolean colour) {
         };
     }
 
-    private static void impact(Impact impact, List<String> lines) {
-        lines.addAll(ImpactWording.table(impact).lines(MAX_IMPACT, "report.html"));
+    private static void impact(ImpactTable table, List<String> lines) {
+        lines.addAll(table.lines(MAX_IMPACT, "report.html"));
         lines.add("");
     }
 

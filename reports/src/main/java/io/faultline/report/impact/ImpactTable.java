@@ -40,6 +40,11 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
             notes = List.copyOf(notes);
         }
 
+        /// A row of what clients alone can see.
+        public static Row ofClients(String key, String fault, String serviceBack, String failed) {
+            return new Row(key, fault, List.of("", serviceBack, "", "", "", failed), List.of());
+        }
+
         private Row of(String side) {
             return new Row(key, side + fault, cells, notes);
         }

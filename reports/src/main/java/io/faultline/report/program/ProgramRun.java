@@ -6,6 +6,7 @@ import io.faultline.model.cluster.Parting;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.verdict.Verdict;
@@ -53,6 +54,11 @@ public final class ProgramRun {
     /// The evidence for the violations of a verdict, the earliest first.
     public List<Evidence> evidence(Verdict verdict) {
         return EvidenceSearch.in(this, verdict);
+    }
+
+    /// What the faults cost its clients; empty without faults or calls.
+    public Optional<ImpactTable> impact() {
+        return ClientImpact.of(this);
     }
 
     Trace trace() {

@@ -1,0 +1,211 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.history.Operation;
+import io.faultline.report.impact.ImpactTable;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.text.Quantity;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// What each fault cost the clients of programs.
+///
+/// A client's reads and its writes each have an outage from the start of a call that fails, or is
+/// unusually slow, until the next success. An outage counts for the faults that overlap it, or else
+/// for the last earlier one.
+final class ClientImpact {
+
+    /// A call is unusually slow if it takes this many times the median, and at least [#NOTICEABLE].
+    private static final int SLOW = 10;
+
+    private static final long NOTICEABLE = Duration.ofMillis(100).toNanos();
+
+    /// @param isOver whether a success ended it
+    /// @param failures when its failed calls ended
+    private record Outage(SimTime from, SimTime to, boolean isOver, List<SimTime> failures) {}
+
+    private final ProgramRun run;
+    private final List<InjectedFault> faults;
+    private final List<ClientCall> calls;
+    private final List<Outage> outages = new ArrayList<>();
+
+    private ClientImpact(ProgramRun run, List<InjectedFault> faults) {
+        this.run = run;
+        this.faults = faults;
+        // Calls before the first fault may only be waiting for the service to start, and a lock or
+        // a queue may block.
+        calls =
+                run.calls().stream()
+                        .filter(it -> !run.end(it).isBefore(faults.getFirst().from()))
+                        .filter(it ->
+                                it.status() == Status.OK || it.end().isPresent() || !mayBlock(it))
+                        .toList();
+        var latencies =
+                run.calls().stream()
+                        .filter(it -> it.status() == Status.OK)
+                        .mapToLong(this::length)
+                        .sorted()
+                        .toArray();
+        long slow =
+                Math.max(
+                        NOTICEABLE,
+                        latencies.length == 0 ? 0 : SLOW * latencies[latencies.length / 2]);
+        calls.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                it -> List.of(it.client(), it.writes()),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .forEach(series -> addOutages(series, slow));
+    }
+
+    /// Empty unless a fault took effect and a client made a call after it began.
+    static Optional<ImpactTable> of(ProgramRun run) {
+        var faults = run.faults().stream().filter(InjectedFault::tookEffect).toList();
+        return faults.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ClientImpact(run, faults))
+                        .filter(it -> !it.calls.isEmpty())
+                        .map(ClientImpact::table);
+    }
+
+    private static boolean mayBlock(ClientCall call) {
+        return call.kind() == Operation.TAKE || call.kind() == Operation.ACQUIRE;
+    }
+
+    private static boolean hasFailed(ClientCall call) {
+        return call.status() != Status.OK && call.end().isPresent();
+    }
+
+    private long length(ClientCall call) {
+        return run.end(call).nanos() - run.time(call.begin()).nanos();
+    }
+
+    private void addOutages(List<ClientCall> series, long slow) {
+        var byEnd = series.stream().sorted(Comparator.comparing(run::end)).toList();
+        var lastSuccess = SimTime.ZERO;
+        int first = 0;
+        for (int i = 0; i < byEnd.size(); i++) {
+            if (byEnd.get(i).status() == Status.OK) {
+                var success = run.end(byEnd.get(i));
+                if (i == first && success.since(lastSuccess).toNanos() < slow) {
+                    lastSuccess = success;
+                    first++;
+                    continue;
+                }
+                // Calls that were held up together return together, in any order.
+                int last = i;
+                while (last + 1 < byEnd.size()
+                        && run.end(byEnd.get(last + 1)).nanos() - success.nanos() < slow) {
+                    last++;
+                }
+                var from =
+                        Collections.max(
+                                List.of(
+                                        lastSuccess,
+                                        firstBegin(byEnd.subList(first, last + 1))
+                                                .orElse(success)));
+                add(new Outage(from, success, true, failures(byEnd.subList(first, i))), slow);
+                lastSuccess = success;
+                first = i + 1;
+            }
+        }
+        var rest = byEnd.subList(first, byEnd.size());
+        var since = lastSuccess;
+        firstBegin(rest)
+                .map(begin ->
+                        new Outage(
+                                Collections.max(List.of(since, begin)),
+                                run.end(rest.getLast()),
+                                false,
+                                failures(rest)))
+                .ifPresent(it -> add(it, slow));
+    }
+
+    private Optional<SimTime> firstBegin(List<ClientCall> some) {
+        return some.stream()
+                .filter(it -> hasFailed(it) || !mayBlock(it))
+                .map(it -> run.time(it.begin()))
+                .min(Comparator.naturalOrder());
+    }
+
+    private List<SimTime> failures(List<ClientCall> some) {
+        return some.stream().filter(ClientImpact::hasFailed).map(run::end).toList();
+    }
+
+    private void add(Outage wait, long slow) {
+        if (!wait.failures.isEmpty() || wait.to.since(wait.from).toNanos() >= slow) {
+            outages.add(wait);
+        }
+    }
+
+    private ImpactTable table() {
+        long succeeded = calls.stream().filter(it -> it.status() == Status.OK).count();
+        long ended = succeeded + calls.stream().filter(ClientImpact::hasFailed).count();
+        var availability =
+                ended == 0
+                        ? "no call ended after the first fault"
+                        : "availability %s (%s of %s since the first fault)"
+                                .formatted(
+                                        Quantity.share((double) succeeded / ended),
+                                        Quantity.count(succeeded),
+                                        Quantity.count(ended, "call"));
+        var longest =
+                outages.stream()
+                        .max(Comparator.comparing(it -> it.to.since(it.from)))
+                        .map(it ->
+                                "longest outage "
+                                        + (it.isOver ? "" : "at least ")
+                                        + Quantity.time(it.to.since(it.from).toNanos()))
+                        .orElse("no outage");
+        return new ImpactTable(
+                faults.stream().map(this::row).toList(), List.of(availability + "; " + longest));
+    }
+
+    private ImpactTable.Row row(InjectedFault fault) {
+        var own =
+                outages.stream()
+                        .filter(it ->
+                                fault.distance(it.from, it.to) == 0
+                                        || faults.stream()
+                                                        .noneMatch(other ->
+                                                                other.distance(it.from, it.to) == 0)
+                                                && isLatest(fault, it.from))
+                        .toList();
+        long failed =
+                outages.stream()
+                        .flatMap(it -> it.failures.stream())
+                        .filter(it -> isLatest(fault, it))
+                        .count();
+        var back =
+                own.stream().anyMatch(it -> !it.isOver)
+                        ? "not seen"
+                        : own.stream()
+                                .map(Outage::to)
+                                .max(Comparator.naturalOrder())
+                                .map(it -> Quantity.time(it.since(fault.from()).toNanos()))
+                                .orElse("no outage");
+        return ImpactTable.Row.ofClients(
+                Integer.toString(fault.entry()),
+                fault.summary() + " at " + Timestamps.at(fault.from()),
+                back,
+                Quantity.count(failed));
+    }
+
+    /// Whether no other fault began between this one and a given time.
+    private boolean isLatest(InjectedFault fault, SimTime time) {
+        return faults.reversed().stream()
+                .filter(it -> !it.from().isAfter(time))
+                .findFirst()
+                .equals(Optional.of(fault));
+    }
+}
