@@ -4,6 +4,7 @@ import io.faultline.client.Entries;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.Scanner;
 
 /// Writes entries to the service, or verifies that none was lost.
 class Client {
+
+    private static final int TIMEOUT_MILLIS = 2000;
 
     /// @param args `write` to store entries continuously, or `look` to verify them
     public static void main(String... args) throws Exception {
@@ -25,8 +28,11 @@ class Client {
     /// @param last the line that ends the response
     /// @return the lines before it
     private static List<String> ask(String question, String last) throws IOException {
-        try (var server = new Socket("server", 7070);
-                var in = new Scanner(server.getInputStream(), UTF_8)) {
+        try (var server = new Socket()) {
+            // Without timeouts, a call would wait forever for a server that has lost its power.
+            server.connect(new InetSocketAddress("server", 7070), TIMEOUT_MILLIS);
+            server.setSoTimeout(TIMEOUT_MILLIS);
+            var in = new Scanner(server.getInputStream(), UTF_8);
             new PrintStream(server.getOutputStream(), true, UTF_8).println(question);
             var lines = new ArrayList<String>();
             while (in.hasNextLine()) {

@@ -110,7 +110,7 @@ public record ExpectedObservation(
     /// As in `2 × status-changed {partition: P1, to: failed} by coordinator at 10.550s`. Times
     /// count from the start of the run, as all that people read of it do, and not from the start of
     /// chaos, as in the file.
-    private String name(Phases phases) {
+    public String name(Phases phases) {
         return this
                 + at.map(time -> " at " + phases.at(time)).orElse("")
                 + between.map(span ->

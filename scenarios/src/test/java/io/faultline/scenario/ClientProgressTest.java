@@ -133,10 +133,12 @@ class ClientProgressTest {
     }
 
     @Test
-    void withoutABoundADeclaredClientIsJudgedByItsFinalReads() {
-        assertThat(run("stale-lock", DECLARED, Map.of()).mustHold().summary())
-                .contains("reads make progress", "set expect.progress to check writes too")
-                .doesNotContain("clients make progress");
+    void withoutABoundADeclaredClientWritesAgainAfterChaosToo() {
+        assertThat(run("none", DECLARED, Map.of()).mustHold().summary())
+                .contains("clients make progress");
+        var stuck = run("stale-lock", DECLARED, Map.of());
+        assertThat(stuck.held()).as(stuck::summary).isFalse();
+        assertThat(stuck.summary()).contains("had no successful write");
     }
 
     @Test

@@ -140,6 +140,21 @@ class ClientVerdictsTest {
     }
 
     @Test
+    void aProgramThatMissesItsPeriodViolatesLiveness() {
+        var text =
+                """
+                programs:
+                  client: { main: %s, arguments: [sleep %s, recovered] }
+                phases: { chaos: 3s }
+                expect: { observed: [{ printed: { line: recovered }, between: 1s..2s }] }
+                """;
+        var program = ScriptedProgram.class.getName();
+
+        assertThat(InlineRuns.run(text, program, 1500).verdict().exitCode()).isZero();
+        assertThat(InlineRuns.run(text, program, 2500).verdict().exitCode()).isEqualTo(3);
+    }
+
+    @Test
     void aMisspeltCheckGetsASuggestion() {
         assertThatThrownBy(() -> run(Behaviour.CORRECT, ITEMS, "exactly_once", SHORT))
                 .hasMessageContaining("did you mean 'exactly-once'")

@@ -285,7 +285,6 @@ class DeclaredClientsTest {
                                 "[{ at: 0s, kill: { nodes: [shop2] } }]"),
                         "",
                         "");
-        var trace = run.result().trace();
         assertThat(run.result().clientHistory().calls())
                 .filteredOn(it -> it.operation().equals("add"))
                 .hasSizeGreaterThan(40)

@@ -89,9 +89,18 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                         CheckKind.INVARIANT.of(key()),
                         Concern.SAFETY,
                         Answer.VIOLATED,
-                        sentence(violations, trace),
+                        mandates.breaches(this).anomaly().isPresent()
+                                ? anomalies(violations)
+                                : sentence(violations, trace),
                         OptionalInt.of(violations.getFirst().entry())),
                 mandates);
+    }
+
+    private static String anomalies(List<Violation> violations) {
+        return Violation.sentence(violations.subList(0, 1))
+                + (violations.size() == 1
+                        ? ""
+                        : " (the first of " + Quantity.count(violations.size()) + " anomalies)");
     }
 
     private Judgement withAnomaly(Judgement judgement, Mandates mandates) {

@@ -3,6 +3,7 @@ package io.faultline.scenario.campaign;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -42,6 +43,15 @@ public record Signature(String text) {
             Comparator.<Judgement>comparingInt(
                             judgement -> judgement.witness().orElse(Integer.MAX_VALUE))
                     .thenComparing(judgement -> withoutNumbers(judgement.name()));
+
+    /// A printed line is the witness of most checks of programs, so naming it tells nothing. Stored
+    /// signatures may still have it.
+    public Signature {
+        var printed = " ← " + Kind.name(Printed.class);
+        if (text.endsWith(printed)) {
+            text = text.substring(0, text.length() - printed.length());
+        }
+    }
 
     /// The signature of a run.
     public static Signature of(Run run) {

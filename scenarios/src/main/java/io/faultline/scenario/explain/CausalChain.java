@@ -33,6 +33,7 @@ import io.faultline.report.Narration;
 import io.faultline.report.course.Aside;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
+import io.faultline.report.program.Kills;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.explain.Silence.Reason;
 
@@ -75,13 +76,19 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     ///
     /// @param link how it follows from the step before
     /// @param why that in words; empty if it is the cause that the trace notes
-    public record Step(Trace.Entry entry, Link link, String why) {
+    /// @param wording replaces the usual sentence of the observation
+    public record Step(Trace.Entry entry, Link link, String why, Optional<String> wording) {
+
+        public Step(Trace.Entry entry, Link link, String why) {
+            this(entry, link, why, Optional.empty());
+        }
+
         /// It in a sentence.
         String sentence() {
             if (entry.what() instanceof ProgramObserved seen) {
                 return ProgramCauses.sentence(entry.actor(), seen);
             }
-            return Sentences.of(entry.what())
+            return wording.or(() -> Sentences.of(entry.what()))
                     .orElseGet(() ->
                             switch (entry.what()) {
                                 case OperationCompleted(var partition, var latency) ->
@@ -140,7 +147,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                     known.filter(_ -> steps.isEmpty())
                             .orElseGet(() -> before(effect, trace, patience, silence));
             if (steps.isEmpty() || isWorthASentence(effect)) {
-                steps.add(new Step(effect, from.link(), from.why()));
+                steps.add(new Step(effect, from.link(), from.why(), Kills.sentence(effect, trace)));
             } else if (from.link() != Link.CAUSE) {
                 // The link belongs to the step that is kept.
                 steps.set(

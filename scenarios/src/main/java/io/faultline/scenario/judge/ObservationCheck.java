@@ -15,14 +15,28 @@ final class ObservationCheck implements Check {
     @Override
     public List<Judgement> judge(FinishedRun run) {
         return run.expect().judge(run.trace(), run.scenario().phases()).stream()
-                .map(it -> judgement(it, run.trace()))
+                .map(it -> judgement(it, concern(it, run), run.trace()))
                 .toList();
     }
 
-    private static Judgement judgement(Finding finding, Trace trace) {
+    /// A program that fails to do something within a period, such as after a fault, violates
+    /// liveness.
+    private static Concern concern(Finding finding, FinishedRun run) {
+        boolean isMissed =
+                !finding.held()
+                        && run.scenario().programs().isPresent()
+                        && run.expect().observed().stream()
+                                .filter(it -> it.between().isPresent() && it.count().isEmpty())
+                                .anyMatch(it ->
+                                        it.name(run.scenario().phases())
+                                                .equals(finding.expected()));
+        return isMissed ? Concern.LIVENESS : Concern.SAFETY;
+    }
+
+    private static Judgement judgement(Finding finding, Concern concern, Trace trace) {
         return new Judgement(
                         CheckKind.OBSERVATION.of(finding.expected()),
-                        Concern.SAFETY,
+                        concern,
                         finding.held() ? Answer.HELD : Answer.VIOLATED,
                         finding.text(),
                         finding.witness())

@@ -74,7 +74,7 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
         }
         var judgement = occurrence.never(trace);
         var first = trace.get(judgement.witness().orElseThrow());
-        long more = trace.all(UncaughtException.class).count() - 1;
+        long count = trace.all(UncaughtException.class).count();
         return Optional.of(
                 new Found(
                         occurrence.label(),
@@ -82,7 +82,11 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
                         first.time(),
                         first.time(),
                         judgement.finding()
-                                + (more == 0 ? "" : " (and " + Quantity.count(more) + " more)"),
+                                + (count == 1
+                                        ? ""
+                                        : " (the first of "
+                                                + Quantity.count(count, "exception")
+                                                + ")"),
                         Optional.of(judgement.check()),
                         "tolerates: [" + occurrence.label() + "]",
                         first.index()));

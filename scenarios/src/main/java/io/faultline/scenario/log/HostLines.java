@@ -17,12 +17,14 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.report.Narration;
+import io.faultline.report.program.Kills;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Turns the observations of a run into the lines of its merged log, without retaining them.
@@ -47,6 +49,9 @@ public final class HostLines {
     private final Consumer<HostLine> reader;
     private final Map<String, Integer> starts = new HashMap<>(); // looked up, never iterated
 
+    /// When the latest fault began, if it was a kill. Stored events do not name their causes.
+    private Optional<SimTime> killed = Optional.empty();
+
     HostLines(Consumer<HostLine> reader) {
         this.reader = reader;
     }
@@ -62,12 +67,18 @@ public final class HostLines {
         if (what instanceof ProgramStarted(int start)) {
             starts.put(host, start);
         }
+        if (what instanceof FaultInjected fault) {
+            killed = Optional.of(time).filter(_ -> Kills.isKill(fault));
+        }
         if (what instanceof Printed(var line, var isError)) {
             int start = starts.computeIfAbsent(host, _ -> 1);
             var origin = isError ? Origin.STDERR : Origin.STDOUT;
             reader.accept(new HostLine(time, host, start, origin, Printable.of(line)));
         } else {
-            var text = Narration.of(what).orElseThrow().text();
+            var text =
+                    what instanceof NodeCrashed(var node) && killed.equals(Optional.of(time))
+                            ? Kills.sentence(node)
+                            : Narration.of(what).orElseThrow().text();
             reader.accept(
                     new HostLine(time, host, starts.getOrDefault(host, 0), Origin.EVENT, text));
         }

@@ -205,10 +205,14 @@ public final class ClientHistory {
         if (unread.isEmpty()) {
             return silentServer();
         }
-        int more = unread.size() - 1;
+
         return Optional.of(
                 unread.getFirst().describe()
-                        + (more == 0 ? "" : " (and " + Quantity.count(more) + " more)"));
+                        + (unread.size() == 1
+                                ? ""
+                                : " (the first of "
+                                        + Quantity.count(unread.size(), "such line")
+                                        + ")"));
     }
 
     /// A server that was asked for its entries and has not answered since they were first written,

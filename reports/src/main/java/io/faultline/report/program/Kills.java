@@ -1,0 +1,37 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Kill;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.report.course.Strike;
+
+import java.util.Optional;
+
+/// Tells a killed process from a power failure. The trace records both as `node-crashed`.
+public final class Kills {
+
+    private Kills() {}
+
+    /// The sentence for an entry that a `kill` fault caused; empty for any other.
+    public static Optional<String> sentence(Trace.Entry entry, Trace trace) {
+        if (!(entry.what() instanceof NodeCrashed(var node))) {
+            return Optional.empty();
+        }
+        return Strike.behind(entry, trace)
+                .filter(strike ->
+                        trace.all(FaultInjected.class)
+                                .anyMatch(it -> Strike.of(it).equals(strike) && isKill(it)))
+                .map(_ -> sentence(node));
+    }
+
+    public static String sentence(NodeId node) {
+        return "the process on " + node.name() + " is killed";
+    }
+
+    public static boolean isKill(FaultInjected fault) {
+        return fault.kind().equals(Kind.name(Kill.class));
+    }
+}
