@@ -17,10 +17,10 @@ class MeaningTest {
 
     @ParameterizedTest
     @CsvSource({
-        "never quorum-lost, The shards considered healthy",
-        "sometimes partition-failed, A shard was declared failed",
-        "eventually all-healthy, All partitions are healthy",
-        "never quorum-loss{permanent}, ",
+        "quorum-lost, The shards considered healthy",
+        "partition-failed, A shard was declared failed",
+        "all-healthy, All partitions are healthy",
+        "quorum-loss{permanent}, ",
         "recovery.latency p99<10s, Time from FAILED to HEALTHY",
         "no-write-lost, No write is lost",
     })

@@ -27,6 +27,7 @@ final class ItemService {
         PAGE_WITH_COUNT,
         ERROR_PAGE_AS_LIST,
         ERROR_OBJECT_AS_LIST,
+        ERROR_ARRAY_AS_LIST,
         ERROR_PAGE_AS_ITEM,
         EMPTY_LIST,
         OTHER_ITEM,
@@ -136,6 +137,7 @@ final class ItemService {
                                     "}", ",\"totalPages\":" + Math.ceilDiv(ids.size(), PAGE) + "}");
             case ERROR_PAGE_AS_LIST -> isFull() ? "<html>Try later</html>" : json(ids);
             case ERROR_OBJECT_AS_LIST -> isFull() ? "{\"error\":\"try later\"}" : json(ids);
+            case ERROR_ARRAY_AS_LIST -> isFull() ? "[\"try later\"]" : json(ids);
             case EMPTY_LIST -> json(isFull() ? List.of() : ids);
             case INVENTED_ID ->
                     json(Stream.concat(ids.stream(), Stream.of("buyer-k1-99999")).toList());

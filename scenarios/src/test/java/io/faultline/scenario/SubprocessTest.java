@@ -124,7 +124,7 @@ class SubprocessTest {
                 .containsExactly(
                         "Cannot run program \"git\"" + cause,
                         "Cannot run program \"uname\"" + cause);
-        assertThat(run.summary()).containsPattern("subprocesses +not found: .*'git status'");
+        assertThat(run.summary()).containsPattern("subprocesses: not found: .*'git status'");
     }
 
     @Test

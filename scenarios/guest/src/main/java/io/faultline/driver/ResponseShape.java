@@ -5,6 +5,7 @@ import com.jayway.jsonpath.JsonPathException;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -37,35 +38,53 @@ final class ResponseShape {
         return document.strip().startsWith(MARKUP) && !traits.contains(MARKUP);
     }
 
-    /// The type of a document, with the fields of an object or the words of a text.
+    /// The type of a document, with the fields of its objects and its words other than ids.
     private static List<String> traits(String document) {
         var text = document.strip();
         if (text.isEmpty() || List.of("null", "[]", "{}", "\"\"").contains(text)) {
             return List.of();
         }
         if (text.startsWith(OBJECT)) {
-            return fields(text).entrySet().stream()
-                    .filter(it -> it.getValue() != null)
-                    .map(it -> OBJECT + it.getKey())
+            return Stream.concat(Stream.of(OBJECT), names(fields(text))).toList();
+        }
+        if (text.startsWith(ARRAY)) {
+            var elements = parse(text).orElse(null) instanceof List<?> list ? list : List.of();
+            return Stream.concat(
+                            Stream.of(ARRAY),
+                            elements.stream()
+                                    .flatMap(it ->
+                                            it instanceof Map<?, ?> fields
+                                                    ? names(fields)
+                                                    : words(String.valueOf(it))))
                     .toList();
         }
-        if (text.startsWith(ARRAY) || text.startsWith(MARKUP)) {
-            return List.of(text.substring(0, 1));
-        }
+        return text.startsWith(MARKUP) ? List.of(MARKUP) : words(text).toList();
+    }
+
+    private static Stream<String> names(Map<?, ?> fields) {
+        return fields.entrySet().stream()
+                .filter(it -> it.getValue() != null)
+                .map(it -> OBJECT + it.getKey());
+    }
+
+    private static Stream<String> words(String text) {
         return Stream.of(text.split("[\\s,\"]+"))
-                .filter(it -> !it.isEmpty() && !ID.matcher(it).matches())
-                .toList();
+                .filter(it -> !it.isEmpty() && !ID.matcher(it).matches());
     }
 
     /// The fields of a JSON object; empty for any other document.
     static Map<?, ?> fields(String document) {
+        return document.strip().startsWith(OBJECT)
+                        && parse(document).orElse(null) instanceof Map<?, ?> fields
+                ? fields
+                : Map.of();
+    }
+
+    private static Optional<Object> parse(String json) {
         try {
-            return document.strip().startsWith(OBJECT)
-                            && JsonPath.parse(document).json() instanceof Map<?, ?> fields
-                    ? fields
-                    : Map.of();
+            return Optional.ofNullable(JsonPath.parse(json).json());
         } catch (JsonPathException _) {
-            return Map.of();
+            return Optional.empty();
         }
     }
 }

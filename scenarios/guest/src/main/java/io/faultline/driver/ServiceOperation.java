@@ -124,8 +124,10 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
         List<String> response = List.of();
         for (var server : servers()) {
             response = send(server, values);
-            shape.learn(response);
-            isVisible |= values(response).contains(id);
+            if (values(response).contains(id)) {
+                shape.learn(response);
+                isVisible = true;
+            }
         }
         if (!isVisible) {
             throw invisible(id, response);

@@ -24,6 +24,9 @@ final class DefaultProgressBound {
     /// Covers common session timeouts, elections and the waits of connection pools.
     static final long BASE = Duration.ofSeconds(30).toNanos();
 
+    /// Fits into the 30 s that the default phases of declared clients leave after chaos.
+    private static final long READ_ONLY = Duration.ofSeconds(25).toNanos();
+
     /// TCP's `TCP_RTO_MAX`, which is also gRPC's longest backoff.
     private static final long LONGEST_BACKOFF = Duration.ofSeconds(120).toNanos();
 
@@ -97,6 +100,15 @@ final class DefaultProgressBound {
         }
         long backoff = nextRetry(stall) - since + AFTER_BACKOFF;
         return OptionalLong.of(Math.max(BASE, backoff) + usual.orElse(0) + lingering);
+    }
+
+    /// For how long writes may fail after the last outage while reads succeed.
+    long ofWrites() {
+        long outage =
+                disruptions.isEmpty() || disruptions.getLast().from() == 0
+                        ? 0
+                        : disruptions.getLast().length();
+        return Math.max(READ_ONLY, Math.min(outage, LONGEST_BACKOFF) + AFTER_BACKOFF);
     }
 
     /// Whether a fault had damaged stored data by a given time.

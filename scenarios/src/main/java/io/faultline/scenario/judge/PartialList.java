@@ -79,13 +79,23 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
                         .anyMatch(it ->
                                 it.from() <= boundary.to()
                                         && it.to() >= boundary.from()
-                                        && it.to() >= faults.firstFault());
+                                        && it.from() > 0);
         boolean isPageSize =
                 items.size() % SMALLEST_PAGE == 0 || Integer.bitCount(items.size()) == 1;
         boolean hasFaults = faults.firstFault() < run.end().nanos();
         return Optional.of(
                 new PartialList(
-                        read, items.size(), isOldest, isAtFault || hasFaults && !isPageSize));
+                        read,
+                        items.size(),
+                        isOldest,
+                        isAtFault || hasFaults && !isPageSize || hasLongerList(read, run)));
+    }
+
+    /// All servers of a client get the same request, so they would have the same limit.
+    private static boolean hasLongerList(ClientCall read, FinishedRun run) {
+        return run.clients().calls().stream()
+                .filter(it -> it.client().equals(read.client()) && it.kind() == read.kind())
+                .anyMatch(it -> it.items().size() > read.items().size());
     }
 
     /// Whether no call of the second group returned before one of the first began.

@@ -105,7 +105,7 @@ public final class ProgressJudge {
         if (configured.isEmpty() && byDefault.isDamaged(end)) {
             return Optional.empty();
         }
-        long bound = configured.orElse(WriteAvailability.DEFAULT_BOUND);
+        long bound = configured.orElse(byDefault.ofWrites());
         return new Interval(0, end)
                 .without(disruptions.all()).stream()
                         .filter(it -> it.to() == end)

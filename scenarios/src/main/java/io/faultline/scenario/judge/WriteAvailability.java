@@ -10,7 +10,6 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,9 +21,6 @@ import java.util.OptionalInt;
 /// @param period the last fault-free period, which lasts until the end of the run
 /// @param bound for how long writes may fail while reads succeed
 record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, long bound) {
-
-    /// The default phases leave 30 s after chaos, less the time of the last call.
-    static final long DEFAULT_BOUND = Duration.ofSeconds(25).toNanos();
 
     private static final int QUOTED = 160;
 
