@@ -62,7 +62,7 @@ class ProgramToolsTest {
         var out = folder.resolve("out");
         var search =
                 Cli.run("search", file, "--seeds", "1..8", "--shrink", "--out", out.toString());
-        assertThat(search).returns(1, Cli::code);
+        assertThat(search).returns(3, Cli::code);
         var shrunk = search.err().replaceAll("(?s).*\nexplain: \\S+ explain (\\S+)\n.*", "$1");
         assertThat(shrunk).endsWith("shrunk.yaml");
         assertThat(Cli.run("explain", shrunk, "--out", folder.resolve("why").toString()).out())
