@@ -43,7 +43,7 @@ class KnownDefectsTest {
         "0, libraries/libraries.yaml",
         "0, pekko/pekko.yaml --set alone=2m",
         "0, ratis/ratis.yaml",
-        "1, jgroups-raft/no-leader.yaml --seed 3",
+        "3, jgroups-raft/no-leader.yaml --seed 3",
         "1, my-service/my-service.yaml",
         "1, pekko/pekko.yaml",
         "1, spring-boot/spring-boot.yaml"
