@@ -450,7 +450,7 @@ class TagsTest {
                                 .formatted(
                                         metric.key(),
                                         Names.listed(
-                                                metric.tags().stream().map(Tag::label).toList())))
+                                                tags(metric).stream().map(Tag::label).toList())))
                 .hasMessageContaining("did you mean 'during'?");
     }
 
