@@ -22,6 +22,7 @@
     <module>simulation-kernel/weaver</module>
     <module>simulation-kernel</module>
     <module>fault-model/jvm</module>
+    <module>fault-model/supervisor</module>
     <module>fault-model</module>
     <module>reports</module>
     <module>scenarios/guest</module>
@@ -82,6 +83,11 @@
     <metrics-core.version>4.2.40</metrics-core.version>
     <snappy-java.version>1.1.10.5</snappy-java.version>
     <zookeeper.version>3.9.6</zookeeper.version>
+    <!-- The native servers that come from conda-forge where none is installed. -->
+    <etcd.version>3.4</etcd.version>
+    <mongodb.version>8.3</mongodb.version>
+    <postgresql-server.version>18</postgresql-server.version>
+    <redis-server.version>8.8</redis-server.version>
 
     <grpc.version>1.68.1</grpc.version>
     <microraft.version>0.9</microraft.version>
@@ -99,6 +105,7 @@
     <dependencies>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.faultline</groupId><artifactId>faultline-supervisor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

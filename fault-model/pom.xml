@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-supervisor</artifactId></dependency>
   </dependencies>
 
   <build>

@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-supervisor</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>

@@ -100,6 +100,9 @@ public interface Disk {
     /// A program can no longer write to a file at an address.
     void unmap(long address);
 
+    /// Syncs all files and directories, as `syncfs` does.
+    void forceAll(IntConsumer stored);
+
     /// Syncs the mapped pages that overlap a range of addresses.
     void force(long address, long length, IntConsumer stored);
 }

@@ -17,6 +17,7 @@ public final class HostDisks {
     private final Map<Crash, Path> wanted = new HashMap<>(); // looked up, never iterated
     private final List<DiskLoss> losses = new ArrayList<>();
     private final Map<String, FileSystemModel> models = new HashMap<>(); // looked up only
+    private final Map<String, Runnable> completions = new HashMap<>(); // looked up only
     private final PlannedCrashes plannedCrashes;
 
     private boolean observesCalls;
@@ -35,6 +36,11 @@ public final class HostDisks {
     /// @param root the real directory with the host's files
     public void add(String host, Path root) {
         roots.put(host, root);
+    }
+
+    /// @param completion puts the files into a host's root that it has but that are not there yet
+    public void completeBeforeCopy(String host, Runnable completion) {
+        completions.put(host, completion);
     }
 
     /// Chooses a host's file system, before its program first starts.
@@ -66,6 +72,7 @@ public final class HostDisks {
 
     /// Copies a host's files, as its program sees them now, into a new or empty directory.
     public void copy(String host, Path to) {
+        completions.getOrDefault(host, () -> {}).run();
         TreeCopy.copy(roots.get(host), to);
     }
 

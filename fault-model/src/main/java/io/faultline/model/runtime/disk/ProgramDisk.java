@@ -1,6 +1,8 @@
 package io.faultline.model.runtime.disk;
 
 import io.faultline.jdk.Disk;
+import io.faultline.jdk.Disk.Inode;
+import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.Folder;
 import io.faultline.kernel.PostedEvent;
@@ -13,6 +15,7 @@ import io.faultline.model.Turn;
 import io.faultline.model.cluster.Disk.Transfer;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.runtime.disk.UnsyncedWrites.Sync;
+import io.faultline.supervisor.file.OpenFile;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -326,6 +329,35 @@ public final class ProgramDisk implements Disk {
             mapped.opened.forcePages(
                     mapped.file, SyncMode.DATA, from, length, calls.fsync(mapped::name, stored));
         }
+    }
+
+    @Override
+    public void forceAll(IntConsumer stored) {
+        long now = Kronos.currentTime();
+        var syncs = new LinkedHashMap<UnsyncedWrites, Sync>();
+        files.values().forEach(file -> syncs.put(file, file.beginSync(now, 0, ALL)));
+        long bytes =
+                syncs.entrySet().stream().mapToLong(it -> it.getKey().bytes(it.getValue())).sum();
+        var description = new Description();
+        flush(
+                bytes,
+                stored,
+                transfer -> {
+                    boolean hasSucceeded = !transfer.hasFailed();
+                    for (var each : syncs.entrySet()) {
+                        hasSucceeded &=
+                                each.getKey().isStored()
+                                        || description.finish(
+                                                each.getKey(),
+                                                SyncMode.FULL,
+                                                each.getValue(),
+                                                transfer);
+                    }
+                    if (hasSucceeded) {
+                        log.storeUntil(now + 1);
+                    }
+                    return hasSucceeded;
+                });
     }
 
     /// Syncs one open file, and reports its writeback errors.

@@ -1,0 +1,108 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.MountTable.Location;
+import io.faultline.supervisor.file.OpenFlags;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/// Changing directory entries and attributes by name.
+record EntryCalls(Kernel kernel, PathCalls paths) {
+    private static final int RENAME_NOREPLACE = 1;
+    private static final long UTIME_NOW = (1L << 30) - 1;
+    private static final long UTIME_OMIT = (1L << 30) - 2;
+    private static final int TIMESPEC_SIZE = 16;
+
+    /// Makes a change, unless the disk model stalls the call before a crash.
+    private long change(Call call, PathArgument path, Consumer<Location> change) {
+        var location = paths.resolve(call, path, false);
+        if (FileCalls.stalls(kernel, call, location)) {
+            return Call.BLOCKED;
+        }
+        change.accept(location);
+        return 0;
+    }
+
+    long mkdir(Call call, PathArgument path, int mode) {
+        return change(
+                call,
+                path,
+                it ->
+                        kernel.files()
+                                .makeDirectory(
+                                        it, mode & PathCalls.PERMISSIONS & ~call.process.umask));
+    }
+
+    long remove(Call call, PathArgument path, boolean isDirectory) {
+        return change(call, path, it -> kernel.files().remove(it, isDirectory));
+    }
+
+    /// Other flags fail as on a file system that does not have them.
+    long rename(Call call, PathArgument from, PathArgument to, int flags) {
+        var target = paths.resolve(call, to, false);
+        ErrnoException.failIf((flags & ~RENAME_NOREPLACE) != 0, Errno.EINVAL);
+        ErrnoException.failIf(
+                flags == RENAME_NOREPLACE && kernel.files().exists(target), Errno.EEXIST);
+        return change(call, from, it -> kernel.files().rename(it, target));
+    }
+
+    long link(Call call, PathArgument from, PathArgument to) {
+        return change(call, to, it -> kernel.files().link(paths.resolve(call, from, false), it));
+    }
+
+    long symlink(Call call, PathArgument path) {
+        return change(call, path, it -> kernel.files().makeSymbolicLink(call.pathArg(0), it));
+    }
+
+    long chmod(Call call, PathArgument path, int mode) {
+        kernel.files().setPermissions(paths.resolve(call, path, true), mode);
+        return 0;
+    }
+
+    /// The one user owns all files that can be changed.
+    ///
+    /// @param index of the argument with the owner; the group follows it
+    long chown(Call call, int index) {
+        return IntStream.of(call.intArg(index), call.intArg(index + 1))
+                        .allMatch(id -> id == -1 || id == GuestLauncher.USER)
+                ? 0
+                : -Errno.EPERM;
+    }
+
+    long utime(Call call, PathArgument path) {
+        long time =
+                call.arg(1) == 0
+                        ? kernel.clock().realtime()
+                        : call.memory.readLong(call.arg(1) + Long.BYTES) * GuestClock.SECOND;
+        kernel.files().setModified(paths.resolve(call, path, true), time);
+        return 0;
+    }
+
+    long utimensat(Call call, PathArgument path) {
+        long modified = call.arg(2) + TIMESPEC_SIZE;
+        long fraction = call.arg(2) == 0 ? UTIME_NOW : call.memory.readLong(modified + Long.BYTES);
+        if (fraction != UTIME_OMIT) {
+            kernel.files()
+                    .setModified(
+                            paths.resolve(call, path, !call.hasFlag(3, PathCalls.NO_FOLLOW)),
+                            fraction == UTIME_NOW
+                                    ? kernel.clock().realtime()
+                                    : call.timespec(modified));
+        }
+        return 0;
+    }
+
+    long truncate(Call call, PathArgument path) {
+        var file = kernel.files().open(paths.resolve(call, path, true), OpenFlags.WRITE_ONLY, 0);
+        file.retain();
+        try {
+            file.truncate(call.arg(1));
+        } finally {
+            file.release();
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,83 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Disk;
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.MountTable;
+import io.faultline.supervisor.file.MountTable.Location;
+import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/// Operations on open files, other than transfers.
+record FileCalls(Kernel kernel) {
+    /// Blocks a call that changes a file if the disk model has chosen it as a crash point.
+    static boolean stalls(Kernel kernel, Call call, OpenFile file) {
+        return file.mount() == MountTable.Mount.DISK && stalls(kernel, call, file.path());
+    }
+
+    static boolean stalls(Kernel kernel, Call call, Location location) {
+        return location.mount() == MountTable.Mount.DISK && stalls(kernel, call, location.real());
+    }
+
+    private static boolean stalls(Kernel kernel, Call call, String path) {
+        var disk = kernel.host().disk();
+        if (call.hasStalled || !disk.isStallDue()) {
+            return false;
+        }
+        call.hasStalled = true;
+        kernel.scheduler()
+                .awaitDisk(
+                        call,
+                        done -> disk.stall(call.name.toString(), path, done),
+                        _ -> kernel.scheduler().wake(call.thread));
+        return true;
+    }
+
+    long fstat(Call call) {
+        call.memory.write(call.arg(1), call.description(0).stat().encode());
+        return 0;
+    }
+
+    long getdents(Call call) {
+        var entries =
+                call.description(0, OpenFile.class, Errno.ENOTDIR).readEntries(call.intArg(2));
+        call.memory.write(call.arg(1), entries);
+        return entries.length;
+    }
+
+    long ftruncate(Call call) {
+        var file = call.description(0, OpenFile.class, Errno.EINVAL);
+        if (stalls(kernel, call, file)) {
+            return Call.BLOCKED;
+        }
+        file.truncate(call.arg(1));
+        return 0;
+    }
+
+    /// The disk model reserves no blocks, so it answers like a file system without this call.
+    long fallocate(Call call) {
+        var file = call.description(0, OpenFile.class, Errno.ENODEV);
+        ErrnoException.failIf(
+                file.mount() != MountTable.Mount.MEMORY || call.intArg(1) != 0, Errno.EOPNOTSUPP);
+        file.truncate(Math.max(file.size(), call.arg(2) + call.arg(3)));
+        return 0;
+    }
+
+    long sync(Call call, Disk.SyncMode mode) {
+        var file = call.description(0, OpenFile.class, Errno.EINVAL);
+        return file.mount() == MountTable.Mount.DISK
+                ? awaitSync(call, done -> file.sync(mode, 0, Disk.ALL, done))
+                : 0;
+    }
+
+    long syncAll(Call call) {
+        return awaitSync(call, kernel.host().disk()::forceAll);
+    }
+
+    private long awaitSync(Call call, Consumer<IntConsumer> start) {
+        return kernel.scheduler()
+                .awaitDisk(call, start, result -> kernel.scheduler().complete(call, result));
+    }
+}

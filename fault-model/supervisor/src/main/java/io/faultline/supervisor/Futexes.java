@@ -1,0 +1,46 @@
+package io.faultline.supervisor;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// The wait queues of `futex(2)`.
+final class Futexes {
+    /// `FUTEX_BITSET_MATCH_ANY`.
+    static final int ANY = -1;
+
+    private final Scheduler scheduler;
+
+    /// In the order in which they began to wait.
+    private final Map<Call, Waiter> waiters = new LinkedHashMap<>();
+
+    private record Waiter(AddressSpace.Word word, int bits) {}
+
+    Futexes(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    void enqueue(Call call, AddressSpace.Word word, int bits) {
+        waiters.put(call, new Waiter(word, bits));
+    }
+
+    void cancel(Call call) {
+        waiters.remove(call);
+    }
+
+    /// @return how many threads it has woken
+    int wake(AddressSpace.Word word, long limit, int bits) {
+        int woken = 0;
+        for (var each = waiters.entrySet().iterator(); woken < limit && each.hasNext(); ) {
+            var entry = each.next();
+            var waiter = entry.getValue();
+            if (waiter.word.offset() == word.offset()
+                    && waiter.word.object() == word.object()
+                    && (waiter.bits & bits) != 0) {
+                each.remove();
+                scheduler.complete(entry.getKey(), 0);
+                woken++;
+            }
+        }
+        return woken;
+    }
+}

@@ -1,0 +1,68 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestMemory;
+
+/// The memory that a call reads into or writes from.
+///
+/// @param ranges pairs of an address and a length, as in `struct iovec`
+record GuestBuffers(GuestMemory memory, long... ranges) {
+    /// `MAX_RW_COUNT`, beyond which Linux makes a transfer short.
+    private static final int LONGEST = 0x7FFF_F000;
+
+    private static final int IOV_MAX = 1024;
+
+    /// The buffer in the second and third argument.
+    static GuestBuffers single(Call call) {
+        ErrnoException.failIf(call.arg(2) < 0, Errno.EINVAL);
+        return new GuestBuffers(call.memory, call.arg(1), call.arg(2));
+    }
+
+    /// The vector in the second and third argument.
+    static GuestBuffers vector(Call call) {
+        return vector(call.memory, call.arg(1), call.intArg(2));
+    }
+
+    static GuestBuffers vector(GuestMemory memory, long address, long count) {
+        ErrnoException.failIf(count < 0 || count > IOV_MAX, Errno.EINVAL);
+        var ranges = new long[2 * (int) count];
+        memory.struct(address, Long.BYTES * ranges.length).asLongBuffer().get(ranges);
+        return new GuestBuffers(memory, ranges);
+    }
+
+    int length() {
+        long total = 0;
+        for (int i = 1; i < ranges.length; i += 2) {
+            total += Math.clamp(ranges[i], 0, LONGEST);
+        }
+        return (int) Math.min(total, LONGEST);
+    }
+
+    /// Up to `limit` bytes of their content, from an offset on.
+    byte[] gather(int offset, int limit) {
+        var bytes = new byte[Math.min(limit, length() - offset)];
+        each(offset, bytes.length, (address, at, count) -> memory.read(address, bytes, at, count));
+        return bytes;
+    }
+
+    void scatter(int offset, byte[] bytes) {
+        each(offset, bytes.length, (address, at, count) -> memory.write(address, bytes, at, count));
+    }
+
+    @FunctionalInterface
+    private interface Copy {
+        void copy(long address, int at, int count);
+    }
+
+    private void each(int offset, int length, Copy copy) {
+        long skipped = offset;
+        int done = 0;
+        for (int i = 0; i < ranges.length && done < length; i += 2) {
+            int count = Math.clamp(ranges[i + 1] - skipped, 0, length - done);
+            copy.copy(ranges[i] + skipped, done, count);
+            done += count;
+            skipped = Math.max(0, skipped - ranges[i + 1]);
+        }
+    }
+}

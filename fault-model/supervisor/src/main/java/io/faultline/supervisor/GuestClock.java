@@ -1,0 +1,77 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.ptrace.SharedPages;
+
+/// The clocks of a host as its guests read them. System calls and clock reads take a little time,
+/// so within a step they run ahead of the simulation, which catches up before the next step.
+final class GuestClock {
+    static final long SECOND = 1_000_000_000;
+
+    /// How often a thread may read the clock without a system call before others run.
+    private static final int READS = 1000;
+
+    private final SimulatedHost host;
+    private final SharedPages shared;
+    private long monotonic;
+    private long realtimeOffset;
+
+    /// A time on one of the two clocks, in nanoseconds.
+    record Deadline(boolean isRealtime, long nanos) {
+        static final Deadline NEVER = new Deadline(false, Long.MAX_VALUE);
+
+        boolean isNever() {
+            return nanos == Long.MAX_VALUE;
+        }
+    }
+
+    GuestClock(SimulatedHost host, SharedPages shared) {
+        this.host = host;
+        this.shared = shared;
+        synchronize();
+    }
+
+    void synchronize() {
+        long now = host.nanoTime();
+        monotonic = Math.max(monotonic, now);
+        realtimeOffset = host.epochNanos() - now;
+    }
+
+    /// Before a guest runs its own code.
+    void publish() {
+        shared.setClock(monotonic, realtimeOffset, READS);
+    }
+
+    /// After it has stopped.
+    void collect() {
+        monotonic = Math.max(monotonic, shared.clock());
+    }
+
+    void advance(long nanos) {
+        monotonic += nanos;
+    }
+
+    long monotonic() {
+        return monotonic;
+    }
+
+    long realtime() {
+        return monotonic + realtimeOffset;
+    }
+
+    /// How far it is ahead of the simulation.
+    long lead() {
+        return Math.max(0, monotonic - host.nanoTime());
+    }
+
+    /// @param nanos [Long#MAX_VALUE] for never
+    Deadline in(long nanos) {
+        return nanos > Long.MAX_VALUE - monotonic
+                ? Deadline.NEVER
+                : new Deadline(false, monotonic + nanos);
+    }
+
+    /// The time until a deadline; 0 if it has passed.
+    long remaining(Deadline deadline) {
+        return Math.max(0, deadline.nanos - (deadline.isRealtime ? realtime() : monotonic));
+    }
+}

@@ -1,0 +1,32 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.ptrace.Tracee;
+
+/// A thread of a host. It "blocks" by staying in its `ptrace` stop.
+final class GuestThread {
+    final int id;
+    final GuestProcess process;
+    final Tracee tracee;
+    final PendingSignals pending = new PendingSignals();
+
+    /// The call that it is blocked in, or is about to retry; else null.
+    Call call;
+
+    /// The word that is cleared when it exits; 0 for none.
+    long clearOnExit;
+
+    long cpuNanos;
+    boolean isScheduled;
+    boolean isGone;
+
+    GuestThread(int id, GuestProcess process, Tracee tracee) {
+        this.id = id;
+        this.process = process;
+        this.tracee = tracee;
+    }
+
+    /// The signals that it blocks now.
+    long signalMask() {
+        return call != null && call.maskAddress != 0 ? call.mask : tracee.signalMask();
+    }
+}

@@ -1,0 +1,140 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.GuestFileSystem;
+import io.faultline.supervisor.file.HostFiles;
+import io.faultline.supervisor.file.MountTable;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.RealSystem;
+import io.faultline.supervisor.ptrace.SharedPages;
+
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// The simulated operating system of one start of a host. Its parts find each other here.
+final class Kernel {
+    private final SimulatedHost host;
+    private final RealSystem real = new RealSystem();
+    private final SharedPages shared = new SharedPages(real);
+    private final GuestClock clock;
+    private final Scheduler scheduler;
+    private final ProcessTable processes;
+    private final Signals signals;
+    private final Futexes futexes;
+    private final MountTable mounts;
+    private final GuestFileSystem files;
+    private final SystemFiles systemFiles;
+    private final DiskMappings mappings;
+    private final CallTable calls;
+    private final Set<String> refusals = new HashSet<>();
+
+    /// @param tracer runs its argument on the tracer thread
+    Kernel(
+            SimulatedHost host,
+            Consumer<Runnable> tracer,
+            SpinWatchdog watchdog,
+            NativeCommand command,
+            HostFiles hostFiles,
+            Map<String, String> defaults) {
+        this.host = host;
+        clock = new GuestClock(host, shared);
+        scheduler = new Scheduler(this, tracer, watchdog);
+        processes = new ProcessTable(this, new GuestLauncher(real, shared, host::random));
+        signals = new Signals(this);
+        futexes = new Futexes(scheduler);
+        mounts = new MountTable(real, hostFiles, command.installations());
+        files =
+                new GuestFileSystem(
+                        real, hostFiles, mounts, host.disk(), clock::realtime, scheduler::recheck);
+        systemFiles = new SystemFiles(this, defaults);
+        mappings = new DiskMappings(host.disk());
+        calls = new CallTable(this);
+    }
+
+    /// Reports a limit of the supervisor, once.
+    ///
+    /// @param what as the object of "needs"
+    /// @return the exception with which to fail the call
+    ErrnoException unsupported(String what, int errno) {
+        if (refusals.add(what)) {
+            host.unsupported("needs " + what + ", which Faultline does not simulate");
+        }
+        return new ErrnoException(errno);
+    }
+
+    byte[] randomBytes(int count) {
+        var bytes = Abi.struct(Math.ceilDiv(count, Long.BYTES) * Long.BYTES);
+        while (bytes.hasRemaining()) {
+            bytes.putLong(host.random());
+        }
+        return Arrays.copyOf(bytes.array(), count);
+    }
+
+    /// @param isSimulated whether the network and the disk learn of it
+    void close(boolean isSimulated) {
+        scheduler.stop();
+        processes.killAll(isSimulated);
+        if (isSimulated) {
+            mappings.unmapAll();
+        }
+        files.closeAll();
+        shared.close();
+        real.close();
+    }
+
+    SimulatedHost host() {
+        return host;
+    }
+
+    RealSystem real() {
+        return real;
+    }
+
+    SharedPages shared() {
+        return shared;
+    }
+
+    GuestClock clock() {
+        return clock;
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
+    }
+
+    ProcessTable processes() {
+        return processes;
+    }
+
+    Signals signals() {
+        return signals;
+    }
+
+    Futexes futexes() {
+        return futexes;
+    }
+
+    MountTable mounts() {
+        return mounts;
+    }
+
+    GuestFileSystem files() {
+        return files;
+    }
+
+    SystemFiles systemFiles() {
+        return systemFiles;
+    }
+
+    DiskMappings mappings() {
+        return mappings;
+    }
+
+    CallTable calls() {
+        return calls;
+    }
+}

@@ -1,0 +1,110 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.DescriptorTable;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/// What guests learn of their machine and user. None of it depends on the real machine.
+record MachineCalls(Kernel kernel) {
+    static final int PROCESSORS = 2;
+    static final long MEMORY = 4L << 30;
+    static final String RELEASE = "6.1.0";
+
+    /// What the raw `getpriority` returns for a nice value of 0.
+    static final int DEFAULT_PRIORITY = 20;
+
+    private static final int LONGEST_RANDOM = 1 << 20;
+    private static final int UTSNAME_FIELD = 65;
+    private static final int SYSINFO_SIZE = 112;
+    private static final int STATFS_SIZE = 120;
+    private static final long XFS_SUPER_MAGIC = 0x5846_5342;
+    private static final long DISK_BLOCKS = 1 << 24;
+    private static final int NAME_MAX = 255;
+    private static final int RLIMIT_STACK = 3;
+    private static final int RLIMIT_CORE = 4;
+    private static final int RLIMIT_NOFILE = 7;
+    private static final long UNLIMITED = -1;
+
+    long getresuid(Call call) {
+        for (int i = 0; i < 3; i++) {
+            call.memory.writeInt(call.arg(i), GuestLauncher.USER);
+        }
+        return 0;
+    }
+
+    long setIds(Call call, int count) {
+        for (int i = 0; i < count; i++) {
+            ErrnoException.failIf(
+                    call.intArg(i) != GuestLauncher.USER && call.intArg(i) != -1, Errno.EPERM);
+        }
+        return 0;
+    }
+
+    long schedGetparam(Call call) {
+        call.memory.writeInt(call.arg(1), 0);
+        return 0;
+    }
+
+    long getrandom(Call call) {
+        var bytes = kernel.randomBytes((int) Math.min(call.arg(1), LONGEST_RANDOM));
+        call.memory.write(call.arg(0), bytes);
+        return bytes.length;
+    }
+
+    long uname(Call call) {
+        var fields =
+                List.of("Linux", kernel.host().name(), RELEASE, "#1 SMP", Abi.MACHINE, "(none)");
+        var names = Abi.struct(fields.size() * UTSNAME_FIELD);
+        for (int i = 0; i < fields.size(); i++) {
+            names.put(i * UTSNAME_FIELD, fields.get(i).getBytes(StandardCharsets.UTF_8));
+        }
+        call.memory.write(call.arg(0), names);
+        return 0;
+    }
+
+    long sysinfo(Call call) {
+        var info = Abi.struct(SYSINFO_SIZE).putLong(kernel.clock().monotonic() / GuestClock.SECOND);
+        call.memory.write(
+                call.arg(0), info.putLong(32, MEMORY).putLong(40, MEMORY / 2).putInt(104, 1));
+        return 0;
+    }
+
+    long statfs(Call call) {
+        long free = kernel.host().disk().hasRoom() ? DISK_BLOCKS / 2 : 0;
+        var info = Abi.struct(STATFS_SIZE).putLong(XFS_SUPER_MAGIC).putLong(Abi.PAGE);
+        info.putLong(DISK_BLOCKS).putLong(free).putLong(free).putLong(DISK_BLOCKS).putLong(free);
+        call.memory.write(call.arg(1), info.putLong(0).putLong(NAME_MAX).putLong(Abi.PAGE));
+        return 0;
+    }
+
+    long schedGetaffinity(Call call) {
+        call.memory.writeLongs(call.arg(2), (1 << PROCESSORS) - 1);
+        return Long.BYTES;
+    }
+
+    long getcpu(Call call) {
+        call.memory.writeInt(call.arg(0), 0);
+        call.memory.writeInt(call.arg(1), 0);
+        return 0;
+    }
+
+    /// Limits are fixed. A call that sets one succeeds without effect.
+    ///
+    /// @param resource the index of that argument, like `result`
+    long getLimit(Call call, int resource, int result) {
+        long limit =
+                switch (call.intArg(resource)) {
+                    case RLIMIT_STACK -> GuestLauncher.STACK;
+                    case RLIMIT_CORE -> 0;
+                    case RLIMIT_NOFILE -> DescriptorTable.LIMIT;
+                    default -> UNLIMITED;
+                };
+        call.memory.writeLongs(call.arg(result), limit, limit);
+        return 0;
+    }
+}

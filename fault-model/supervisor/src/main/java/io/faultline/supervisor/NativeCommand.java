@@ -1,0 +1,42 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.amd64.Abi;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The first process of a host.
+///
+/// @param arguments beginning with the absolute path of the executable
+/// @param installations real directories that guests can read under their real names, besides those
+///   of the operating system
+/// @param spinLimit how much real processor time a thread may use between two system calls
+public record NativeCommand(
+        List<String> arguments,
+        Map<String, String> environment,
+        List<Path> installations,
+        Duration spinLimit) {
+    private static final Duration SPIN_LIMIT = Duration.ofSeconds(20);
+
+    public NativeCommand {
+        arguments = List.copyOf(arguments);
+        environment = Map.copyOf(environment);
+        installations = List.copyOf(installations);
+    }
+
+    public NativeCommand(
+            List<String> arguments, Map<String, String> environment, List<Path> installations) {
+        this(arguments, environment, installations, SPIN_LIMIT);
+    }
+
+    /// All variables as `NAME=value`, with the defaults of a container.
+    List<String> variables() {
+        var all = new TreeMap<>(Abi.ENVIRONMENT);
+        all.putAll(Map.of("PATH", "/usr/local/bin:/usr/bin:/bin", "HOME", "/", "TZ", "UTC"));
+        all.putAll(environment);
+        return all.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList();
+    }
+}

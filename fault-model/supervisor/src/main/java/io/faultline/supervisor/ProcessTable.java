@@ -1,0 +1,250 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.Device;
+import io.faultline.supervisor.file.MountTable;
+import io.faultline.supervisor.file.OpenFlags;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.Tracee;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Creates and ends the processes and threads of a host.
+///
+/// Every real process is a child of the JVM, whatever its simulated parent, so Linux neither sends
+/// `SIGCHLD` to a guest nor leaves it zombies.
+final class ProcessTable {
+    /// The bits of a wait status that hold the fatal signal.
+    static final int SIGNAL_BITS = 0x7F;
+
+    /// The parent of the first process, and of orphans.
+    static final int INIT = 1;
+
+    private static final int SIGNALLED = 128;
+
+    private final Kernel kernel;
+    private final GuestLauncher launcher;
+
+    /// With those that have exited, until their parents wait for them.
+    private final SortedMap<Integer, GuestProcess> processes = new TreeMap<>();
+
+    private GuestProcess first;
+    private int lastId = INIT;
+
+    ProcessTable(Kernel kernel, GuestLauncher launcher) {
+        this.kernel = kernel;
+        this.launcher = launcher;
+    }
+
+    void startFirst(NativeCommand command) {
+        var tracee = launcher.spawn(CallTable.HARMLESS);
+        first = new GuestProcess(++lastId);
+        var thread = register(first, tracee);
+        var host = kernel.host();
+        first.descriptors.add(Device.reading(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
+        first.descriptors.add(Device.output(text -> host.print(text, false)), 0);
+        first.descriptors.add(Device.output(text -> host.print(text, true)), 0);
+        var path = command.arguments().getFirst();
+        try {
+            launcher.load(
+                    tracee, executable(first, path), command.arguments(), command.variables());
+            loaded(thread);
+        } catch (ErrnoException e) {
+            host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
+        }
+    }
+
+    private GuestThread register(GuestProcess process, Tracee leader) {
+        process.leader = leader;
+        processes.put(process.id, process);
+        return addThread(process.id, process, leader);
+    }
+
+    private GuestThread addThread(int id, GuestProcess process, Tracee tracee) {
+        var thread = new GuestThread(id, process, tracee);
+        process.threads.add(thread);
+        kernel.scheduler().wake(thread);
+        return thread;
+    }
+
+    GuestThread addThread(GuestProcess process, Tracee tracee) {
+        return addThread(++lastId, process, tracee);
+    }
+
+    /// @return the one thread of the new process
+    GuestThread addProcess(GuestProcess parent, Tracee tracee, boolean sharesMemory) {
+        return register(new GuestProcess(++lastId, parent, sharesMemory), tracee);
+    }
+
+    /// As `execve(2)`.
+    void execute(GuestThread thread, String path, long arguments, long environment) {
+        if (thread.process.threads.size() > 1 || thread.tracee != thread.process.leader) {
+            throw kernel.unsupported("execve in a process with several threads", Errno.ENOSYS);
+        }
+        launcher.load(thread.tracee, executable(thread.process, path), arguments, environment);
+        loaded(thread);
+    }
+
+    private String executable(GuestProcess process, String path) {
+        var location =
+                kernel.mounts()
+                        .resolve(
+                                process.directory,
+                                kernel.systemFiles().followLink(process, path),
+                                true);
+        ErrnoException.failIf(!kernel.files().exists(location), Errno.ENOENT);
+        if (location.mount() != MountTable.Mount.INSTALLED) {
+            throw kernel.unsupported("to execute a file on its own disk", Errno.EACCES);
+        }
+        return location.real();
+    }
+
+    private void loaded(GuestThread thread) {
+        var process = thread.process;
+        process.executable =
+                kernel.real().readLink("/proc/" + thread.tracee.tid() + "/exe").orElse("");
+        process.memory = new AddressSpace();
+        process.mapped.clear();
+        thread.clearOnExit = 0;
+        for (int number : process.descriptors.numbers()) {
+            if (process.descriptors.closesOnExec(number)) {
+                process.descriptors.close(number);
+            }
+        }
+        releaseVforkParent(process);
+    }
+
+    private void releaseVforkParent(GuestProcess process) {
+        if (process.vforkCall != null) {
+            kernel.scheduler().complete(process.vforkCall, process.id);
+            process.vforkCall = null;
+        }
+    }
+
+    /// As `exit(2)`. The first thread stays in its stop, because Linux lets it be reaped only last.
+    void exit(GuestThread thread, int status) {
+        var process = thread.process;
+        if (process.threads.size() == 1) {
+            end(process, status);
+            return;
+        }
+        thread.tracee.memory().writeInt(thread.clearOnExit, 0);
+        kernel.futexes().wake(process.memory.word(thread.clearOnExit), 1, Futexes.ANY);
+        retire(thread);
+        process.threads.remove(thread);
+        if (thread.tracee != process.leader) {
+            thread.tracee.exit();
+        }
+    }
+
+    private void retire(GuestThread thread) {
+        thread.isGone = true;
+        kernel.scheduler().forget(thread);
+        kernel.futexes().cancel(thread.call);
+    }
+
+    /// Ends a process, and tells its parent.
+    ///
+    /// @param status as from `waitpid`
+    void end(GuestProcess process, int status) {
+        kill(process, status);
+        closeFiles(process);
+        releaseVforkParent(process);
+        for (var child : children(process)) {
+            child.parent = null;
+            if (child.hasExited()) {
+                forget(child);
+            }
+            kernel.signals().send(child, SignalInfo.fromKernel(child.parentDeathSignal));
+        }
+        if (process.parent == null) {
+            forget(process);
+        } else {
+            process.parent.exitedChildren++;
+            kernel.signals().send(process.parent, SignalInfo.ofChild(process));
+        }
+        kernel.scheduler().recheck();
+    }
+
+    private void kill(GuestProcess process, int status) {
+        process.status = OptionalInt.of(status);
+        process.leader.kill();
+        process.leader.release();
+        process.threads.forEach(thread -> thread.tracee.release());
+        for (var thread : process.threads) {
+            thread.isGone = true;
+            if (thread.tracee != process.leader) {
+                thread.tracee.reap();
+            }
+        }
+        process.leader.reap();
+    }
+
+    private void closeFiles(GuestProcess process) {
+        process.threads.forEach(this::retire);
+        process.threads.clear();
+        if (process.alarm != null) {
+            process.alarm.cancel();
+        }
+        process.locked.forEach(node -> node.unlockAll(process));
+        for (int number : process.descriptors.numbers()) {
+            process.descriptors.close(number);
+        }
+    }
+
+    /// @param closesFiles whether their peers learn of it
+    void killAll(boolean closesFiles) {
+        var running = processes.values().stream().filter(it -> !it.hasExited()).toList();
+        running.forEach(process -> kill(process, Signals.SIGKILL));
+        if (closesFiles) {
+            running.forEach(this::closeFiles);
+        }
+    }
+
+    /// Removes a process that has exited.
+    void forget(GuestProcess process) {
+        processes.remove(process.id);
+    }
+
+    GuestProcess first() {
+        return first;
+    }
+
+    /// The exit code of the first process as a shell reports it; empty while it runs.
+    OptionalInt exitCode() {
+        if (first.status.isEmpty()) {
+            return first.status;
+        }
+        int status = first.status.getAsInt();
+        return OptionalInt.of(
+                (status & SIGNAL_BITS) == 0 ? status >> Byte.SIZE : SIGNALLED + status);
+    }
+
+    Collection<GuestProcess> all() {
+        return processes.values();
+    }
+
+    List<GuestProcess> children(GuestProcess parent) {
+        return processes.values().stream().filter(it -> it.parent == parent).toList();
+    }
+
+    /// @param id 0 for the caller
+    GuestProcess get(GuestProcess caller, int id) {
+        var process = id == 0 ? caller : processes.get(id);
+        ErrnoException.failIf(process == null, Errno.ESRCH);
+        return process;
+    }
+
+    GuestThread thread(int id) {
+        return processes.values().stream()
+                .flatMap(it -> it.threads.stream())
+                .filter(it -> it.id == id)
+                .findFirst()
+                .orElseThrow(() -> new ErrnoException(Errno.ESRCH));
+    }
+}

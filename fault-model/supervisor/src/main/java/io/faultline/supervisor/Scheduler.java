@@ -1,0 +1,254 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.ptrace.Stop;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/// Runs one thread at a time, until it blocks or the seed preempts it at a system call.
+final class Scheduler {
+    /// The virtual time that a system call takes, and a read of the time stamp counter.
+    private static final long CALL_NANOS = 1000;
+
+    private static final long TIMESTAMP_NANOS = 25;
+
+    /// The average number of stops after which a thread is preempted.
+    private static final int PREEMPT_EVERY = 50;
+
+    private final Kernel kernel;
+    private final Consumer<Runnable> tracer;
+    private final SpinWatchdog watchdog;
+
+    /// The calls that are blocked, in the order in which they began to wait.
+    private final Set<Call> blocked = new LinkedHashSet<>();
+
+    /// The scheduled steps, and the calls that wait for the disk.
+    private int busy;
+
+    private boolean isStopped;
+
+    Scheduler(Kernel kernel, Consumer<Runnable> tracer, SpinWatchdog watchdog) {
+        this.kernel = kernel;
+        this.tracer = tracer;
+        this.watchdog = watchdog;
+    }
+
+    /// No thread is scheduled from now on.
+    void stop() {
+        isStopped = true;
+        blocked.forEach(Scheduler::cancelTimer);
+        blocked.clear();
+    }
+
+    /// Runs an action on the tracer thread after some time on the guests' clock.
+    ///
+    /// @return cancels it
+    Runnable after(long nanos, Runnable action) {
+        return kernel.host().after(kernel.clock().lead() + nanos, () -> tracer.accept(action));
+    }
+
+    /// Has a thread run soon. One that is blocked retries its call.
+    void wake(GuestThread thread) {
+        if (thread.isScheduled || thread.isGone || isStopped) {
+            return;
+        }
+        forget(thread);
+        thread.isScheduled = true;
+        busy++;
+        kernel.host().schedule(kernel.clock().lead(), () -> tracer.accept(() -> step(thread)));
+    }
+
+    /// Ends a thread's wait without waking it.
+    void forget(GuestThread thread) {
+        if (thread.call != null && blocked.remove(thread.call)) {
+            cancelTimer(thread.call);
+        }
+    }
+
+    private static void cancelTimer(Call call) {
+        if (call.cancelTimer != null) {
+            call.cancelTimer.run();
+            call.cancelTimer = null;
+        }
+    }
+
+    /// Ends a blocked call with a result.
+    void complete(Call call, long result) {
+        call.result = OptionalLong.of(result);
+        wake(call.thread);
+    }
+
+    /// Blocks a call until the disk has finished.
+    ///
+    /// @param start gets the callback for the disk's result
+    /// @param finished receives that result, and must wake the thread
+    long awaitDisk(Call call, Consumer<IntConsumer> start, IntConsumer finished) {
+        busy++;
+        start.accept(result -> {
+            busy--;
+            finished.accept(result);
+        });
+        return call.await(null, Call.OnSignal.WAIT);
+    }
+
+    /// Wakes the threads whose conditions now hold.
+    void recheck() {
+        wakeAll(call -> call.condition != null && call.condition.getAsBoolean());
+    }
+
+    void recheckRealtimeDeadlines() {
+        wakeAll(call -> call.deadline.isRealtime());
+    }
+
+    private void wakeAll(Predicate<Call> which) {
+        var woken = new ArrayList<GuestThread>(0);
+        for (var call : blocked) {
+            if (which.test(call)) {
+                woken.add(call.thread);
+            }
+        }
+        woken.forEach(this::wake);
+    }
+
+    private void step(GuestThread thread) {
+        thread.isScheduled = false;
+        if (!thread.isGone && (thread.call == null || attempt(thread.call))) {
+            run(thread);
+        }
+        busy--;
+        if (busy == 0) {
+            kernel.host().idle();
+        }
+    }
+
+    private void run(GuestThread thread) {
+        int signal = 0;
+        while (true) {
+            var stop = resume(thread, signal);
+            signal = 0;
+            if (stop.isExit()) {
+                died(thread, stop);
+                return;
+            }
+            if (stop.isIntercepted()) {
+                if (!attempt(begin(thread))) {
+                    return;
+                }
+            } else if (stop.signal() == Signals.SIGSEGV
+                    && thread.tracee.emulateTimestampRead(kernel.clock().monotonic())) {
+                kernel.clock().advance(TIMESTAMP_NANOS);
+            } else {
+                signal = kernel.signals().arrived(thread, stop.signal());
+                continue;
+            }
+            if (Long.remainderUnsigned(kernel.host().random(), PREEMPT_EVERY) == 0) {
+                wake(thread);
+                return;
+            }
+        }
+    }
+
+    private Stop resume(GuestThread thread, int signal) {
+        kernel.clock().publish();
+        watchdog.resuming(thread.process.leader.tid());
+        var stop = thread.tracee.resume(signal);
+        watchdog.stopped();
+        kernel.clock().collect();
+        return stop;
+    }
+
+    /// The real kernel has ended the process, which a fatal signal makes it do.
+    private void died(GuestThread thread, Stop stop) {
+        if (watchdog.hasKilled()) {
+            kernel.host()
+                    .abort(
+                            "%s makes no progress: thread %s of %s (process %s) has computed for %s s without a system call, during which no other thread runs and virtual time stands still"
+                                    .formatted(
+                                            kernel.host().name(),
+                                            thread.id,
+                                            thread.process.name(),
+                                            thread.process.id,
+                                            watchdog.limit().toSeconds()));
+            return;
+        }
+        int status = thread.tracee.exitStatus(stop);
+        if (status == Signals.SIGKILL) {
+            throw thread.tracee.killedOutside();
+        }
+        kernel.processes().end(thread.process, status & ProcessTable.SIGNAL_BITS);
+    }
+
+    private Call begin(GuestThread thread) {
+        kernel.clock().advance(CALL_NANOS);
+        thread.cpuNanos += CALL_NANOS;
+        thread.process.cpuNanos += CALL_NANOS;
+        thread.call = new Call(thread, kernel.clock());
+        if (kernel.host().tracesCalls()) {
+            thread.call.details = new ArrayList<>();
+        }
+        return thread.call;
+    }
+
+    /// @return whether the thread can go on
+    private boolean attempt(Call call) {
+        var thread = call.thread;
+        long result =
+                call.result.isPresent() ? call.result.getAsLong() : kernel.calls().handle(call);
+        if (result == Call.BLOCKED && !thread.isGone) {
+            if (call.onSignal == Call.OnSignal.WAIT || !kernel.signals().isDeliverable(thread)) {
+                block(call);
+                return false;
+            }
+            result = interrupt(call);
+        }
+        thread.call = null;
+        if (call.details != null) {
+            kernel.host().returned(call.traced(result == Call.NO_RETURN ? 0 : result));
+        }
+        if (result != Call.NO_RETURN && !thread.isGone) {
+            thread.tracee.finish(result);
+        }
+        return !thread.isGone;
+    }
+
+    private void block(Call call) {
+        blocked.add(call);
+        if (!call.deadline.isNever()) {
+            var clock = kernel.clock();
+            call.cancelTimer =
+                    kernel.host()
+                            .after(
+                                    clock.lead() + clock.remaining(call.deadline),
+                                    () -> tracer.accept(() -> expire(call)));
+        }
+    }
+
+    private void expire(Call call) {
+        if (blocked.remove(call)) {
+            call.cancelTimer = null;
+            wake(call.thread);
+        }
+    }
+
+    private long interrupt(Call call) {
+        call.whenInterrupted.run();
+        if (call.progress > 0) {
+            return call.progress;
+        }
+        if (call.maskAddress != 0) {
+            // It returns at once, and leaves Linux to restore the mask after the handler.
+            call.thread.tracee.execute(SystemCall.RT_SIGSUSPEND, call.maskAddress, Long.BYTES);
+        } else if (call.onSignal == Call.OnSignal.RESTART) {
+            call.thread.tracee.interrupt();
+            return Call.NO_RETURN;
+        }
+        return -Errno.EINTR;
+    }
+}

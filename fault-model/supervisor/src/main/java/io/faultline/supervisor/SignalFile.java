@@ -1,0 +1,48 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.Description;
+import io.faultline.supervisor.file.OpenFlags;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.Tracee;
+
+/// A `signalfd(2)`. It reports the signals of the process that has created it.
+final class SignalFile extends Description {
+    private final GuestProcess process;
+    private long mask;
+
+    SignalFile(GuestProcess process, int flags, Runnable listener) {
+        super(flags | OpenFlags.READ_WRITE, listener);
+        this.process = process;
+        var others = process.signalled;
+        process.signalled =
+                () -> {
+                    others.run();
+                    changed();
+                };
+    }
+
+    void watch(long signals) {
+        mask = signals;
+        changed();
+    }
+
+    @Override
+    public int ready() {
+        for (var thread : process.threads) {
+            if ((Signals.pending(thread) & mask) != 0) {
+                return IN;
+            }
+        }
+        return 0;
+    }
+
+    /// Reads one signal.
+    byte[] read(Signals signals, GuestThread reader, int limit) {
+        ErrnoException.failIf(limit < Tracee.SIGNAL_INFO_SIZE, Errno.EINVAL);
+        return signals.accept(reader, mask)
+                .orElseThrow(() -> new ErrnoException(Errno.EAGAIN))
+                .encodeForSignalfd()
+                .array();
+    }
+}

@@ -1,0 +1,46 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.Tracee;
+
+import java.nio.ByteBuffer;
+
+/// A signal and its origin: the fields of `siginfo_t` that the simulation sets.
+///
+/// @param sender a process id; 0 for the kernel
+/// @param status of a child, its exit code or fatal signal
+record SignalInfo(int number, int code, int sender, int status) {
+    static final int SI_USER = 0;
+    static final int SI_TKILL = -6;
+
+    private static final int SI_KERNEL = 0x80;
+    private static final int CLD_EXITED = 1;
+    private static final int CLD_KILLED = 2;
+
+    static SignalInfo fromKernel(int number) {
+        return new SignalInfo(number, SI_KERNEL, 0, 0);
+    }
+
+    static SignalInfo ofChild(GuestProcess child) {
+        int status = child.status.getAsInt();
+        int signal = status & ProcessTable.SIGNAL_BITS;
+        return signal == 0
+                ? new SignalInfo(Signals.SIGCHLD, CLD_EXITED, child.id, status >> Byte.SIZE)
+                : new SignalInfo(Signals.SIGCHLD, CLD_KILLED, child.id, signal);
+    }
+
+    /// As `siginfo_t`.
+    ByteBuffer encode() {
+        return start().putInt(0).putInt(sender).putInt(GuestLauncher.USER).putInt(status);
+    }
+
+    /// As `struct signalfd_siginfo`.
+    ByteBuffer encodeForSignalfd() {
+        return start().putInt(sender).putInt(GuestLauncher.USER).putInt(40, status);
+    }
+
+    private ByteBuffer start() {
+        return Abi.struct(Tracee.SIGNAL_INFO_SIZE).putInt(number).putInt(0).putInt(code);
+    }
+}

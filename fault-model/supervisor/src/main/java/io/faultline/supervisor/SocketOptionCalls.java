@@ -1,0 +1,126 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.Description;
+import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/// `getsockopt(2)` and `setsockopt(2)`. An option that the simulated network does not have fails
+/// with `ENOPROTOOPT`, as on a kernel that lacks it.
+final class SocketOptionCalls {
+    private static final int SOL_SOCKET = 1;
+    private static final int SO_TYPE = 3;
+    private static final int SO_ERROR = 4;
+    private static final int SO_LINGER = 13;
+    private static final int SO_RCVTIMEO = 20;
+    private static final int SO_SNDTIMEO = 21;
+    private static final int SO_ACCEPTCONN = 30;
+
+    /// Stands for the options of other levels.
+    private static final int OTHER = -1;
+
+    private SocketOptionCalls() {}
+
+    /// How long a call may wait for an event; [Call#FOREVER] by default.
+    static long timeout(Description description, int event) {
+        long timeout = description instanceof InetSocket socket ? socket.timeout(event) : 0;
+        return timeout == 0 ? Call.FOREVER : timeout;
+    }
+
+    private static int socketOption(Call call) {
+        return call.intArg(1) == SOL_SOCKET ? call.intArg(2) : OTHER;
+    }
+
+    private static int event(Call call) {
+        return call.intArg(2) == SO_RCVTIMEO ? Description.IN : Description.OUT;
+    }
+
+    static long set(Call call) {
+        if (!(NetworkCalls.anySocket(call) instanceof InetSocket socket)) {
+            return 0; // Buffer sizes and the like, which a local socket ignores.
+        }
+        long value = call.arg(3);
+        return switch (socketOption(call)) {
+            case SO_RCVTIMEO, SO_SNDTIMEO -> {
+                socket.setTimeout(event(call), call.timeval(value));
+                yield 0;
+            }
+            case SO_LINGER ->
+                    socket.calls()
+                            .setOption(
+                                    SOL_SOCKET,
+                                    SO_LINGER,
+                                    call.memory.readInt(value) == 0
+                                            ? -1
+                                            : call.memory.readInt(value + Integer.BYTES));
+            default ->
+                    socket.calls()
+                            .setOption(
+                                    call.intArg(1),
+                                    call.intArg(2),
+                                    call.intArg(4) < Integer.BYTES
+                                            ? call.memory.read(value, 1)[0]
+                                            : call.memory.readInt(value));
+        };
+    }
+
+    static long get(Call call) {
+        var description = NetworkCalls.anySocket(call);
+        var value =
+                description instanceof InetSocket socket ? value(call, socket) : localValue(call);
+        call.memory.write(
+                call.arg(3),
+                Arrays.copyOf(
+                        value, Math.clamp(call.memory.readInt(call.arg(4)), 0, value.length)));
+        call.memory.writeInt(call.arg(4), value.length);
+        return 0;
+    }
+
+    private static byte[] localValue(Call call) {
+        return switch (socketOption(call)) {
+            case SO_TYPE -> integers(NetworkCalls.SOCK_STREAM);
+            case SO_ERROR -> integers(0);
+            default -> throw new ErrnoException(Errno.ENOPROTOOPT);
+        };
+    }
+
+    private static byte[] value(Call call, InetSocket socket) {
+        return switch (socketOption(call)) {
+            case SO_TYPE ->
+                    integers(
+                            socket.isStream() ? NetworkCalls.SOCK_STREAM : NetworkCalls.SOCK_DGRAM);
+            case SO_ACCEPTCONN -> integers(socket.isListening() ? 1 : 0);
+            case SO_ERROR ->
+                    integers(
+                            socket.isStream() && (socket.ready() & Description.ERROR) != 0
+                                    ? -socket.tcp().connected()
+                                    : 0);
+            case SO_RCVTIMEO, SO_SNDTIMEO -> {
+                long micros = TimeUnit.NANOSECONDS.toMicros(socket.timeout(event(call)));
+                yield Abi.struct(2 * Long.BYTES)
+                        .putLong(micros / 1_000_000)
+                        .putLong(micros % 1_000_000)
+                        .array();
+            }
+            case SO_LINGER -> {
+                int seconds = socket.calls().option(SOL_SOCKET, SO_LINGER);
+                yield integers(seconds < 0 ? 0 : 1, Math.max(0, seconds));
+            }
+            default ->
+                    integers(
+                            (int)
+                                    ErrnoException.check(
+                                            socket.calls().option(call.intArg(1), call.intArg(2))));
+        };
+    }
+
+    private static byte[] integers(int... values) {
+        var bytes = Abi.struct(Integer.BYTES * values.length);
+        bytes.asIntBuffer().put(values);
+        return bytes.array();
+    }
+}

@@ -1,0 +1,120 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.HostFiles;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.RealSystem;
+import io.faultline.supervisor.ptrace.SharedPages;
+import io.faultline.supervisor.ptrace.TracerThread;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// The processes of one start of a host, which end together as those of a container do.
+public final class Supervisor {
+    private final TracerThread tracer;
+    private Kernel kernel;
+    private boolean isClosed;
+
+    /// Starts the first process. It runs in later events.
+    ///
+    /// @param defaults the text of read-only files by absolute name, for those that the root lacks
+    public Supervisor(
+            SimulatedHost host,
+            NativeCommand command,
+            HostFiles files,
+            Map<String, String> defaults) {
+        var watchdog = new SpinWatchdog(command.spinLimit());
+        tracer = new TracerThread("supervisor of " + host.name(), host::bind, watchdog::check);
+        try {
+            tracer.run(() -> {
+                kernel = new Kernel(host, this::enter, watchdog, command, files, defaults);
+                kernel.processes().startFirst(command);
+            });
+        } catch (RuntimeException e) {
+            kill();
+            throw e;
+        }
+    }
+
+    /// Why this machine cannot run native programs, and the remedy; empty if it can.
+    public static Optional<String> obstacle() {
+        if (!Abi.isNative()) {
+            return Optional.of(
+                    "native programs need Linux on x86-64, but this is %s on %s"
+                            .formatted(
+                                    System.getProperty("os.name"), System.getProperty("os.arch")));
+        }
+        try (var real = new RealSystem();
+                var shared = new SharedPages(real)) {
+            var tracee = new GuestLauncher(real, shared, () -> 0).spawn(CallTable.HARMLESS);
+            tracee.kill();
+            tracee.reap();
+            return Optional.empty();
+        } catch (GuestLauncher.DeniedException e) {
+            return Optional.of(e.getMessage());
+        } catch (ErrnoException e) {
+            return Optional.of("shared memory is not available: " + e.getMessage());
+        }
+    }
+
+    /// Runs kernel code on the tracer thread, unless the processes have ended.
+    private void enter(Runnable action) {
+        if (!isClosed) {
+            tracer.run(() -> {
+                kernel.clock().synchronize();
+                action.run();
+            });
+            var code = kernel.processes().exitCode();
+            if (code.isPresent() && !isClosed) {
+                kill();
+                kernel.host().exited(code.getAsInt());
+            }
+        }
+    }
+
+    /// Sends a signal to the first process, in an event of the host.
+    public void signal(int signal) {
+        kernel.scheduler()
+                .after(
+                        0,
+                        () ->
+                                kernel.signals()
+                                        .send(
+                                                kernel.processes().first(),
+                                                SignalInfo.fromKernel(signal)));
+    }
+
+    /// The real-time clock was set, so deadlines on it have moved.
+    public void clockChanged() {
+        if (!isClosed) {
+            kernel.scheduler().recheckRealtimeDeadlines();
+        }
+    }
+
+    public boolean isOver() {
+        return isClosed;
+    }
+
+    /// Ends all processes, and closes their files and sockets.
+    public void kill() {
+        close(true);
+    }
+
+    /// Ends all processes after the run. The simulation is not told.
+    public void discard() {
+        close(false);
+    }
+
+    private void close(boolean isSimulated) {
+        if (!isClosed) {
+            isClosed = true;
+            tracer.runLast(() -> {
+                if (kernel != null) {
+                    kernel.close(isSimulated);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package io.faultline.supervisor;
+
+/// A system call that has returned.
+///
+/// @param thread the simulated thread id
+/// @param arguments the first three in hexadecimal, any paths, and a checksum of written data
+/// @param result a negated error number if it has failed
+public record TracedCall(int thread, String name, String arguments, long result) {}

@@ -1,0 +1,155 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Disk;
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.file.Description;
+import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.file.MountTable;
+import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.OpenFlags;
+import io.faultline.supervisor.file.SeekableFile;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.function.ToIntFunction;
+import java.util.zip.CRC32;
+
+/// Reading and writing.
+record TransferCalls(Kernel kernel) {
+    static final int MSG_NOSIGNAL = 0x4000;
+
+    private static final int MSG_PEEK = 0x2;
+    private static final int MSG_DONTWAIT = 0x40;
+    private static final int MSG_WAITALL = 0x100;
+
+    /// How much is offered to a pipe or socket at once.
+    private static final int STREAM_CHUNK = 1 << 18;
+
+    /// @param flags of `recv(2)`
+    long read(Call call, GuestBuffers buffers, int flags) {
+        var source = call.description(0);
+        ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
+        try {
+            byte[] bytes;
+            do {
+                bytes = take(call, source, buffers.length() - call.progress, flags);
+                buffers.scatter(call.progress, bytes);
+                call.progress += bytes.length;
+            } while ((flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL
+                    && bytes.length > 0
+                    && call.progress < buffers.length());
+            return call.progress;
+        } catch (ErrnoException e) {
+            return failOrBlock(call, source, Description.IN, flags, e);
+        }
+    }
+
+    private byte[] take(Call call, Description source, int limit, int flags) {
+        if (source instanceof SignalFile signals) {
+            return signals.read(kernel.signals(), call.thread, limit);
+        }
+        if ((flags & MSG_PEEK) == 0) {
+            return source.read(limit);
+        }
+        if (source instanceof InetSocket socket) {
+            return socket.peek(limit);
+        }
+        throw kernel.unsupported("MSG_PEEK on a socket that is not TCP or UDP", Errno.EOPNOTSUPP);
+    }
+
+    private static long failOrBlock(
+            Call call, Description description, int event, int flags, ErrnoException failure) {
+        long result = call.progress > 0 ? call.progress : -failure.errno();
+        if (failure.errno() != Errno.EAGAIN
+                || !description.isBlocking()
+                || (flags & MSG_DONTWAIT) != 0) {
+            return result;
+        }
+        return awaitEvent(call, description, event, result);
+    }
+
+    /// Blocks until a description is ready, or its socket timeout expires.
+    static long awaitEvent(Call call, Description description, int event, long onTimeout) {
+        long timeout = SocketOptionCalls.timeout(description, event);
+        int wakes = event | Description.ERROR | Description.HANGUP;
+        return call.timeout(timeout)
+                .await(
+                        () -> (description.ready() & wakes) != 0,
+                        timeout == Call.FOREVER ? Call.OnSignal.RESTART : Call.OnSignal.FAIL,
+                        onTimeout);
+    }
+
+    long readAt(Call call, GuestBuffers buffers) {
+        ErrnoException.failIf(call.arg(3) < 0, Errno.EINVAL);
+        var bytes =
+                call.description(0, SeekableFile.class, Errno.ESPIPE)
+                        .readAt(call.arg(3), buffers.length());
+        buffers.scatter(0, bytes);
+        return bytes.length;
+    }
+
+    /// @param flags of `send(2)`
+    long write(Call call, GuestBuffers buffers, int flags) {
+        var sink = call.description(0);
+        ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
+        if (sink instanceof OpenFile file) {
+            return writeFile(call, file, buffers, file::write);
+        }
+        try {
+            do {
+                call.progress +=
+                        sink.write(traced(call, buffers.gather(call.progress, STREAM_CHUNK)));
+            } while (call.progress < buffers.length());
+            return call.progress;
+        } catch (ErrnoException e) {
+            if (e.errno() == Errno.EPIPE && (flags & MSG_NOSIGNAL) == 0) {
+                kernel.signals()
+                        .send(
+                                call.thread,
+                                new SignalInfo(
+                                        Signals.SIGPIPE, SignalInfo.SI_USER, call.process.id, 0));
+            }
+            return failOrBlock(call, sink, Description.OUT, flags, e);
+        }
+    }
+
+    long writeAt(Call call, GuestBuffers buffers) {
+        var file = call.description(0, OpenFile.class, Errno.ESPIPE);
+        ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
+        return writeFile(call, file, buffers, data -> file.writeAt(call.arg(3), data));
+    }
+
+    private long writeFile(
+            Call call, OpenFile file, GuestBuffers buffers, ToIntFunction<byte[]> write) {
+        if (FileCalls.stalls(kernel, call, file)) {
+            return Call.BLOCKED;
+        }
+        int count = write.applyAsInt(traced(call, buffers.gather(0, buffers.length())));
+        if (file.mount() != MountTable.Mount.DISK
+                || !OpenFlags.has(file.flags(), OpenFlags.DATA_SYNC)) {
+            return count;
+        }
+        var mode =
+                OpenFlags.has(file.flags(), OpenFlags.FULL_SYNC)
+                        ? Disk.SyncMode.FULL
+                        : Disk.SyncMode.DATA;
+        long from =
+                call.name == SystemCall.WRITE || call.name == SystemCall.WRITEV
+                        ? file.position() - count
+                        : call.arg(3);
+        return kernel.scheduler()
+                .awaitDisk(
+                        call,
+                        done -> file.sync(mode, from, count, done),
+                        result -> kernel.scheduler().complete(call, result < 0 ? result : count));
+    }
+
+    private static byte[] traced(Call call, byte[] data) {
+        if (call.details != null) {
+            var checksum = new CRC32();
+            checksum.update(data);
+            call.details.add("data with CRC " + Long.toHexString(checksum.getValue()));
+        }
+        return data;
+    }
+}

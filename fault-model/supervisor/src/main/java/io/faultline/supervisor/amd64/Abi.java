@@ -1,0 +1,88 @@
+package io.faultline.supervisor.amd64;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Map;
+
+/// The constants and structure layouts of Linux that differ between architectures.
+public final class Abi {
+    /// What `uname` reports.
+    public static final String MACHINE = "x86_64";
+
+    public static final int PAGE = 4096;
+
+    /// `AUDIT_ARCH_X86_64`, as a seccomp filter sees it.
+    public static final int AUDIT_ARCH = 0xC000_003E;
+
+    /// An address at which neither Linux nor common allocators place memory.
+    public static final long FREE_ADDRESS = 0x2000_0000_0000L;
+
+    public static final int O_DIRECTORY = 0x1_0000;
+    public static final int O_NOFOLLOW = 0x2_0000;
+
+    public static final int STAT_SIZE = 144;
+
+    /// `struct epoll_event` is packed.
+    public static final int EPOLL_EVENT_SIZE = 12;
+
+    public static final int EPOLL_DATA_OFFSET = 4;
+
+    /// The index of the argument of `clone` that points to the child's thread id.
+    public static final int CLONE_CHILD_TID = 3;
+
+    /// Keeps OpenSSL from using `rdrand` and `rdseed`, which cannot be trapped.
+    public static final Map<String, String> ENVIRONMENT =
+            Map.of("OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
+
+    private static final long SECOND = 1_000_000_000;
+    private static final int BLOCK = 512;
+
+    private Abi() {}
+
+    /// The fields of `struct stat` that the simulation uses.
+    ///
+    /// @param modified in nanoseconds since 1970; it stands for all three timestamps
+    public record Stat(
+            long device, long inode, long links, int mode, int owner, long size, long modified) {
+        public static Stat decode(ByteBuffer stat) {
+            return new Stat(
+                    stat.getLong(0),
+                    stat.getLong(8),
+                    stat.getLong(16),
+                    stat.getInt(24),
+                    stat.getInt(28),
+                    stat.getLong(48),
+                    stat.getLong(88) * SECOND + stat.getLong(96));
+        }
+
+        public ByteBuffer encode() {
+            var stat = struct(STAT_SIZE);
+            stat.putLong(device)
+                    .putLong(inode)
+                    .putLong(links)
+                    .putInt(mode)
+                    .putInt(owner)
+                    .putInt(owner);
+            stat.position(48).putLong(size).putLong(PAGE).putLong(Math.ceilDiv(size, BLOCK));
+            for (int i = 0; i < 3; i++) {
+                stat.putLong(modified / SECOND).putLong(modified % SECOND);
+            }
+            return stat;
+        }
+    }
+
+    /// Whether this JVM runs on Linux for x86-64.
+    public static boolean isNative() {
+        return "Linux".equals(System.getProperty("os.name"))
+                && "amd64".equals(System.getProperty("os.arch"));
+    }
+
+    /// A structure of zeros, in the machine's byte order.
+    public static ByteBuffer struct(int size) {
+        return struct(new byte[size]);
+    }
+
+    public static ByteBuffer struct(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}

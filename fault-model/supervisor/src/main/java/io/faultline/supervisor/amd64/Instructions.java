@@ -1,0 +1,65 @@
+package io.faultline.supervisor.amd64;
+
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/// The machine instructions that the supervisor recognises or writes.
+public final class Instructions {
+    /// The length of `syscall`.
+    static final int SYSCALL_LENGTH = 2;
+
+    static final int RDTSCP_LENGTH = 3;
+
+    /// How many bytes [#timestampReadLength] needs.
+    public static final int LOOKAHEAD = 3;
+
+    private static final byte[] SYSCALL = {0x0F, 0x05};
+    private static final byte[] RDTSC = {0x0F, 0x31};
+    private static final byte[] RDTSCP = {0x0F, 0x01, (byte) 0xF9};
+
+    private Instructions() {}
+
+    /// The offset of the first system call instruction in some code; -1 if there is none.
+    public static int findSystemCall(byte[] code) {
+        for (int i = 0; i + SYSCALL_LENGTH <= code.length; i++) {
+            if (startsWith(code, i, SYSCALL)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /// The length of the first instruction if it reads the time stamp counter; else 0.
+    public static int timestampReadLength(byte[] code) {
+        if (startsWith(code, 0, RDTSCP)) {
+            return RDTSCP_LENGTH;
+        }
+        return startsWith(code, 0, RDTSC) ? RDTSC.length : 0;
+    }
+
+    private static boolean startsWith(byte[] code, int at, byte[] prefix) {
+        return Arrays.equals(code, at, at + prefix.length, prefix, 0, prefix.length);
+    }
+
+    /// A function that returns 32 bits from `getrandom`.
+    public static byte[] randomFunction() {
+        return assemble(
+                """
+                50              push rax
+                4889e7          mov rdi, rsp
+                be04000000      mov esi, 4
+                31d2            xor edx, edx
+                b83e010000      mov eax, getrandom
+                0f05            syscall
+                58              pop rax
+                c3              ret
+                """);
+    }
+
+    /// The bytes of a listing whose lines begin with hexadecimal code.
+    static byte[] assemble(String listing) {
+        var hex = new StringBuilder();
+        listing.lines().forEach(line -> hex.append(line, 0, line.indexOf(' ')));
+        return HexFormat.of().parseHex(hex);
+    }
+}

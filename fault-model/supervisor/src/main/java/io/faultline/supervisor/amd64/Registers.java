@@ -1,0 +1,105 @@
+package io.faultline.supervisor.amd64;
+
+/// The general registers of a stopped thread: `struct user_regs_struct`.
+public final class Registers {
+    /// How many 64-bit words they have.
+    public static final int COUNT = 27;
+
+    private static final int RAX = 10;
+    private static final int RCX = 11;
+    private static final int RDX = 12;
+    private static final int ORIG_RAX = 15;
+    private static final int RIP = 16;
+    private static final int RSP = 19;
+
+    /// `rdi`, `rsi`, `rdx`, `r10`, `r8` and `r9`.
+    private static final int[] ARGUMENTS = {14, 13, 12, 7, 9, 8};
+
+    private static final int NO_CALL = -1;
+
+    private final long[] words;
+
+    public Registers(long... words) {
+        this.words = words.clone();
+    }
+
+    public long[] words() {
+        return words.clone();
+    }
+
+    public Registers copy() {
+        return new Registers(words);
+    }
+
+    public long callNumber() {
+        return words[ORIG_RAX];
+    }
+
+    public long argument(int index) {
+        return words[ARGUMENTS[index]];
+    }
+
+    public long result() {
+        return words[RAX];
+    }
+
+    public long instructionPointer() {
+        return words[RIP];
+    }
+
+    public long stackPointer() {
+        return words[RSP];
+    }
+
+    /// The address of the instruction that made the current system call.
+    public long callAddress() {
+        return words[RIP] - Instructions.SYSCALL_LENGTH;
+    }
+
+    /// At the entry of a system call, replaces it with another.
+    public Registers replaceCall(SystemCall call, long... arguments) {
+        words[ORIG_RAX] = call.number();
+        for (int i = 0; i < ARGUMENTS.length; i++) {
+            words[ARGUMENTS[i]] = i < arguments.length ? arguments[i] : 0;
+        }
+        return this;
+    }
+
+    /// Takes the argument registers from others.
+    public Registers withArgumentsOf(Registers other) {
+        for (int index : ARGUMENTS) {
+            words[index] = other.words[index];
+        }
+        return this;
+    }
+
+    /// Makes the thread execute the system call instruction at an address next.
+    public Registers jumpToCall(long address, long number) {
+        words[RIP] = address;
+        return returning(number);
+    }
+
+    /// Skips the current system call, or overrides its result.
+    public Registers returning(long result) {
+        words[ORIG_RAX] = NO_CALL;
+        words[RAX] = result;
+        return this;
+    }
+
+    /// Sets the result but keeps the call, so that Linux can restart it after a signal handler.
+    public Registers interrupted(long result) {
+        words[RAX] = result;
+        return this;
+    }
+
+    /// Completes a trapped `rdtsc` or `rdtscp`, as processor 0.
+    public Registers afterTimestampRead(long cycles, int length) {
+        words[RAX] = cycles & 0xFFFF_FFFFL;
+        words[RDX] = cycles >>> Integer.SIZE;
+        if (length == Instructions.RDTSCP_LENGTH) {
+            words[RCX] = 0;
+        }
+        words[RIP] += length;
+        return this;
+    }
+}

@@ -1,0 +1,63 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/// A character device, or the standard output of a host.
+public final class Device extends Description {
+    /// One read returns at most so many bytes.
+    private static final int LONGEST_READ = 1 << 20;
+
+    private final FileType type;
+    private final IntFunction<byte[]> source;
+    private final Consumer<byte[]> sink;
+
+    private Device(FileType type, int flags, IntFunction<byte[]> source, Consumer<byte[]> sink) {
+        super(flags);
+        this.type = type;
+        this.source = source;
+        this.sink = sink;
+    }
+
+    /// One that discards what is written.
+    ///
+    /// @param source returns up to a number of bytes
+    public static Device reading(int flags, IntFunction<byte[]> source) {
+        return new Device(FileType.DEVICE, flags, source, _ -> {});
+    }
+
+    /// A pipe whose reader never falls behind.
+    public static Device output(Consumer<byte[]> sink) {
+        return new Device(FileType.PIPE, OpenFlags.WRITE_ONLY, _ -> new byte[0], sink);
+    }
+
+    @Override
+    public int ready() {
+        return type == FileType.PIPE ? OUT : IN | OUT;
+    }
+
+    @Override
+    public byte[] read(int limit) {
+        return source.apply(Math.min(limit, LONGEST_READ));
+    }
+
+    @Override
+    public int write(byte[] data) {
+        sink.accept(data);
+        return data.length;
+    }
+
+    @Override
+    public long seek(long offset, int whence) {
+        ErrnoException.failIf(type == FileType.PIPE, Errno.ESPIPE);
+        return 0;
+    }
+
+    @Override
+    protected FileType type() {
+        return type;
+    }
+}

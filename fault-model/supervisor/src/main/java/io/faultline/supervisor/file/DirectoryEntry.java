@@ -1,0 +1,42 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.supervisor.amd64.Abi;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A `struct linux_dirent64`.
+record DirectoryEntry(String name, long inode, byte type) {
+    private static final int LENGTH = 16;
+    private static final int TYPE = 18;
+    private static final int NAME = 19;
+
+    static List<DirectoryEntry> decode(ByteBuffer buffer) {
+        var entries = new ArrayList<DirectoryEntry>();
+        for (int at = 0; at < buffer.limit(); at += buffer.getShort(at + LENGTH)) {
+            int end = at + NAME;
+            while (buffer.get(end) != 0) {
+                end++;
+            }
+            var name =
+                    new String(buffer.array(), at + NAME, end - at - NAME, StandardCharsets.UTF_8);
+            entries.add(new DirectoryEntry(name, buffer.getLong(at), buffer.get(at + TYPE)));
+        }
+        return entries;
+    }
+
+    /// @param next the position of the following entry
+    byte[] encode(long next) {
+        var bytes = name.getBytes(StandardCharsets.UTF_8);
+        int length = Math.ceilDiv(NAME + bytes.length + 1, Long.BYTES) * Long.BYTES;
+        return Abi.struct(length)
+                .putLong(inode)
+                .putLong(next)
+                .putShort((short) length)
+                .put(type)
+                .put(bytes)
+                .array();
+    }
+}

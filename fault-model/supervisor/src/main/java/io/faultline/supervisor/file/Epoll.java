@@ -1,0 +1,99 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// An `epoll(7)` instance.
+public final class Epoll extends Description {
+    private static final int ONE_SHOT = 1 << 30;
+    private static final int EDGE_TRIGGERED = 1 << 31;
+    private static final long UNREPORTED = -1;
+
+    /// Those that were reported last come last, so that none starves.
+    private final Map<Key, Interest> interests = new LinkedHashMap<>();
+
+    /// Linux identifies an entry by both.
+    private record Key(int number, Description description) {}
+
+    /// As `struct epoll_event`.
+    public record Event(int events, long data) {}
+
+    private static final class Interest {
+        private final Key key;
+        private final Event wanted;
+        private long reportedChanges = UNREPORTED;
+
+        Interest(Key key, Event wanted) {
+            this.key = key;
+            this.wanted = wanted;
+        }
+
+        int pending() {
+            var description = key.description;
+            boolean isSpent =
+                    reportedChanges != UNREPORTED
+                            && (OpenFlags.has(wanted.events, ONE_SHOT)
+                                    || OpenFlags.has(wanted.events, EDGE_TRIGGERED)
+                                            && reportedChanges == description.changes());
+            return isSpent || !description.isOpen()
+                    ? 0
+                    : description.ready() & (wanted.events | ERROR | HANGUP);
+        }
+    }
+
+    public Epoll(Runnable listener) {
+        super(OpenFlags.READ_WRITE, listener);
+    }
+
+    public void add(int number, Description description, Event wanted) {
+        ErrnoException.failIf(description instanceof OpenFile, Errno.EPERM);
+        ErrnoException.failIf(description == this, Errno.EINVAL);
+        var key = new Key(number, description);
+        ErrnoException.failIf(
+                interests.putIfAbsent(key, new Interest(key, wanted)) != null, Errno.EEXIST);
+        changed();
+    }
+
+    public void modify(int number, Description description, Event wanted) {
+        var key = new Key(number, description);
+        ErrnoException.failIf(
+                interests.replace(key, new Interest(key, wanted)) == null, Errno.ENOENT);
+        changed();
+    }
+
+    public void remove(int number, Description description) {
+        ErrnoException.failIf(interests.remove(new Key(number, description)) == null, Errno.ENOENT);
+    }
+
+    @Override
+    public int ready() {
+        for (var interest : interests.values()) {
+            if (interest.pending() != 0) {
+                return IN;
+            }
+        }
+        return 0;
+    }
+
+    /// Takes the pending events.
+    public List<Event> take(int limit) {
+        interests.keySet().removeIf(key -> !key.description.isOpen());
+        var events = new ArrayList<Event>();
+        var reported = new ArrayList<Interest>();
+        for (var interest : interests.values()) {
+            int pending = events.size() < limit ? interest.pending() : 0;
+            if (pending != 0) {
+                events.add(new Event(pending, interest.wanted.data));
+                interest.reportedChanges = interest.key.description.changes();
+                reported.add(interest);
+            }
+        }
+        reported.forEach(it -> interests.put(it.key, interests.remove(it.key)));
+        return events;
+    }
+}

@@ -1,0 +1,39 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Platform;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+
+/// The type bits of a file's mode (`inode(7)`).
+public enum FileType {
+    ANONYMOUS(0),
+    PIPE(1),
+    DEVICE(2),
+    DIRECTORY(4),
+    REGULAR(8),
+    LINK(10),
+    SOCKET(12);
+
+    private static final int SHIFT = 12;
+
+    private final int code;
+
+    FileType(int code) {
+        this.code = code;
+    }
+
+    public boolean isOf(Abi.Stat stat) {
+        return stat.mode() >> SHIFT == code;
+    }
+
+    /// As in `d_type` of a directory entry.
+    byte code() {
+        return (byte) code;
+    }
+
+    /// The status of a file of this type that is on no disk.
+    public Abi.Stat stat(int permissions) {
+        return new Abi.Stat(
+                0, 1, 1, code << SHIFT | permissions, GuestLauncher.USER, 0, Platform.BEGINNING);
+    }
+}

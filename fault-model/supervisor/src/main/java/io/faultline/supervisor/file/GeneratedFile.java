@@ -1,0 +1,36 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Platform;
+import io.faultline.supervisor.amd64.Abi;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/// A read-only file whose text the supervisor has made, such as one in `/proc`.
+public final class GeneratedFile extends SeekableFile {
+    private static final int READABLE = 0x124;
+
+    private final byte[] content;
+
+    public GeneratedFile(String text) {
+        super(OpenFlags.READ_ONLY);
+        content = text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public long size() {
+        return content.length;
+    }
+
+    @Override
+    public byte[] readAt(long from, int limit) {
+        return Arrays.copyOfRange(
+                content, (int) Math.min(from, size()), (int) Math.min(from + limit, size()));
+    }
+
+    @Override
+    public Abi.Stat stat() {
+        return new Abi.Stat(
+                0, 1, 1, FileType.REGULAR.stat(READABLE).mode(), 0, size(), Platform.BEGINNING);
+    }
+}

@@ -1,0 +1,137 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Disk;
+import io.faultline.jdk.Platform;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The files of a host, which outlive its processes.
+public final class HostFiles {
+    private static final Set<PosixFilePermission> PRIVATE =
+            PosixFilePermissions.fromString("rwx------");
+
+    private final String root;
+    private final String memory;
+    private final FileTemplate template;
+
+    /// The files of the template that are not copied yet, by name.
+    private final NavigableMap<String, FileNode> uncopied = new TreeMap<>();
+
+    private final Map<Disk.Inode, FileNode> nodes = new HashMap<>(); // never iterated
+    private long lastNumber = 1;
+
+    /// @param root the canonical real directory that is the host's `/`
+    /// @param memory a real directory for `/dev/shm`, which no disk model covers
+    public HostFiles(Path root, Path memory, FileTemplate template) {
+        this.root = root.toString();
+        this.memory = memory.toString();
+        this.template = template;
+        applyTemplate();
+    }
+
+    /// Adds the template to a root that has its initial files. These take precedence.
+    public void applyTemplate() {
+        uncopied.clear();
+        nodes.clear();
+        var existing = new HashSet<String>();
+        for (var name : template.directories()) {
+            if (!makeDirectory(name)) {
+                existing.add(name);
+            }
+        }
+        for (var name : template.files()) {
+            var parent = MountTable.parent(name);
+            if (!existing.contains(parent) && !parent.equals("/")
+                    || Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
+                uncopied.put(name, new FileNode(++lastNumber, Platform.BEGINNING));
+            }
+        }
+    }
+
+    /// Creates a directory behind the disk model's back, so that it is durable.
+    ///
+    /// @return false if the name exists
+    boolean makeDirectory(String name) {
+        try {
+            Files.createDirectory(
+                    Path.of(root + name), PosixFilePermissions.asFileAttribute(PRIVATE));
+            return true;
+        } catch (FileAlreadyExistsException _) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Copies the rest of the template, so that the root is complete. Guests cannot tell.
+    public void copyAll() {
+        copy("");
+    }
+
+    /// Copies a file, or all files below a directory, if they are not copied yet.
+    void copy(String name) {
+        copyFile(name);
+        List.copyOf(below(name).keySet()).forEach(this::copyFile);
+    }
+
+    void copyFile(String name) {
+        var node = uncopied.remove(name);
+        if (node != null) {
+            try {
+                var copy = Files.copy(template.real(name), Path.of(root + name));
+                var ids = Files.readAttributes(copy, "unix:dev,ino");
+                nodes.put(new Disk.Inode((Long) ids.get("dev"), (Long) ids.get("ino")), node);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /// The files below a directory that are not copied yet, at any depth.
+    SortedMap<String, FileNode> below(String directory) {
+        return uncopied.subMap(directory + '/', directory + (char) ('/' + 1));
+    }
+
+    /// Null unless the file is still only in the template.
+    FileNode uncopied(String name) {
+        return uncopied.get(name);
+    }
+
+    String inTemplate(String name) {
+        return template.real(name).toString();
+    }
+
+    /// @param modified its time, if it is seen for the first time
+    FileNode node(Disk.Inode inode, long modified) {
+        return nodes.computeIfAbsent(inode, _ -> new FileNode(++lastNumber, modified));
+    }
+
+    /// The real file system may have given a new file the number of a deleted one.
+    FileNode created(Disk.Inode inode, long time) {
+        nodes.remove(inode);
+        return node(inode, time);
+    }
+
+    String root() {
+        return root;
+    }
+
+    String memory() {
+        return memory;
+    }
+}

@@ -1,0 +1,204 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Disk;
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.file.MountTable.Mount;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.RealSystem;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/// A real file or directory, which the supervisor holds open for a guest.
+public final class OpenFile extends SeekableFile {
+    private final GuestFileSystem system;
+    private final RealSystem real;
+    private final long descriptor;
+    private final Disk.Inode inode;
+    private final FileNode node;
+    private final Mount mount;
+    private final boolean isDirectory;
+    private final Disk.OpenFile opened;
+    private List<DirectoryEntry> entries = List.of();
+
+    OpenFile(
+            GuestFileSystem system,
+            long descriptor,
+            int flags,
+            Abi.Stat stat,
+            FileNode node,
+            Mount mount) {
+        super(flags & ~(OpenFlags.CREATE | OpenFlags.EXCLUSIVE | OpenFlags.TRUNCATE));
+        this.system = system;
+        this.real = system.real();
+        this.descriptor = descriptor;
+        this.inode = GuestFileSystem.inode(stat);
+        this.node = node;
+        this.mount = mount;
+        this.isDirectory = FileType.DIRECTORY.isOf(stat);
+        this.opened = system.disk().open();
+    }
+
+    public FileNode node() {
+        return node;
+    }
+
+    public Mount mount() {
+        return mount;
+    }
+
+    /// A real path by which this JVM reaches the file, even if it is deleted.
+    public String path() {
+        return "/proc/self/fd/" + descriptor;
+    }
+
+    /// The same for a child process of this JVM.
+    public String pathForChildren() {
+        return "/proc/" + real.call(SystemCall.GETPID) + "/fd/" + descriptor;
+    }
+
+    /// What guests call the file now.
+    public String name() {
+        return system.mounts().name(real.readLink(path()).orElseThrow());
+    }
+
+    @Override
+    public long size() {
+        return real.checked(SystemCall.LSEEK, descriptor, 0, 2);
+    }
+
+    @Override
+    public Abi.Stat stat() {
+        return system.visible(system.realStat(descriptor), node, mount);
+    }
+
+    @Override
+    public byte[] readAt(long from, int limit) {
+        if (mount == Mount.DISK && system.disk().isFailing()) {
+            ErrnoException.check(system.disk().read(inode, path()));
+        }
+        var first = readChunk(from, limit);
+        if (first.length < RealSystem.BUFFER) {
+            return first;
+        }
+        var all = new ByteArrayOutputStream();
+        for (var chunk = first;
+                chunk.length > 0;
+                chunk = readChunk(from + all.size(), limit - all.size())) {
+            all.writeBytes(chunk);
+        }
+        return all.toByteArray();
+    }
+
+    private byte[] readChunk(long from, int limit) {
+        return real.buffered(
+                real.checked(
+                        SystemCall.PREAD64,
+                        descriptor,
+                        real.buffer().address(),
+                        Math.min(limit, RealSystem.BUFFER),
+                        from));
+    }
+
+    @Override
+    public int write(byte[] data) {
+        long from = OpenFlags.has(flags(), OpenFlags.APPEND) ? size() : position();
+        int count = writeAt(from, data);
+        moveTo(from + count);
+        return count;
+    }
+
+    /// As `pwrite(2)`; a full disk makes the write short.
+    public int writeAt(long from, byte[] data) {
+        ErrnoException.failIf(from < 0, Errno.EINVAL);
+        int length = (int) announce(from, data.length);
+        for (int done = 0; done < length; ) {
+            int count = Math.min(length - done, RealSystem.BUFFER);
+            MemorySegment.copy(data, done, real.buffer(), ValueLayout.JAVA_BYTE, 0, count);
+            long written =
+                    real.call(
+                            SystemCall.PWRITE64,
+                            descriptor,
+                            real.buffer().address(),
+                            count,
+                            from + done);
+            if (written <= 0) {
+                throw new UncheckedIOException(
+                        new IOException(
+                                "a simulated host's file cannot be written to the real disk: "
+                                        + Errno.text((int) -written)));
+            }
+            done += (int) written;
+        }
+        completeChange();
+        return length;
+    }
+
+    public void truncate(long length) {
+        ErrnoException.failIf(length < 0 || !isWritable(), Errno.EINVAL);
+        announce(length, Disk.ALL);
+        real.checked(SystemCall.FTRUNCATE, descriptor, length);
+        completeChange();
+    }
+
+    private long announce(long from, long length) {
+        return mount == Mount.DISK
+                ? ErrnoException.check(system.disk().change(inode, path(), from, length))
+                : length;
+    }
+
+    private void completeChange() {
+        node.touch(system.now());
+        if (mount == Mount.DISK) {
+            system.disk().changed(inode);
+        }
+    }
+
+    /// Syncs the pages of a file on the disk that overlap a range.
+    ///
+    /// @param finished receives 0 or a negated error number, in a later event
+    public void sync(Disk.SyncMode mode, long from, long length, IntConsumer finished) {
+        opened.force(inode, path(), mode, from, length, finished);
+    }
+
+    /// Tells the disk that a guest can write to a part of the file through memory.
+    ///
+    /// @param key stands for the mapping's address, and is unique on the host
+    public void map(long from, long length, long key) {
+        opened.map(inode, path(), from, length, key);
+    }
+
+    /// As `getdents64(2)`. The listing is taken when reading begins.
+    public byte[] readEntries(int limit) {
+        ErrnoException.failIf(!isDirectory, Errno.ENOTDIR);
+        if (position() == 0) {
+            entries = system.list(this, descriptor, inode.device());
+        }
+        var bytes = new ByteArrayOutputStream();
+        while (position() < entries.size()) {
+            var entry = entries.get((int) position()).encode(position() + 1);
+            if (bytes.size() + entry.length > limit) {
+                ErrnoException.failIf(bytes.size() == 0, Errno.EINVAL);
+                break;
+            }
+            bytes.writeBytes(entry);
+            moveTo(position() + 1);
+        }
+        return bytes.toByteArray();
+    }
+
+    @Override
+    protected void closed() {
+        system.close(descriptor);
+        if (node.unlockAll(this)) {
+            system.lockReleased();
+        }
+    }
+}

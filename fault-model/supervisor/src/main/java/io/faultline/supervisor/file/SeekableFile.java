@@ -1,0 +1,56 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+/// A description with a position.
+public abstract class SeekableFile extends Description {
+    private static final int SEEK_SET = 0;
+    private static final int SEEK_CUR = 1;
+    private static final int SEEK_END = 2;
+    private static final int SEEK_DATA = 3;
+    private static final int SEEK_HOLE = 4;
+
+    private long position;
+
+    SeekableFile(int flags) {
+        super(flags);
+    }
+
+    public abstract long size();
+
+    /// As `pread(2)`.
+    public abstract byte[] readAt(long from, int limit);
+
+    @Override
+    public final byte[] read(int limit) {
+        var bytes = readAt(position, limit);
+        position += bytes.length;
+        return bytes;
+    }
+
+    /// Holes are reported as data, as Linux allows.
+    @Override
+    public final long seek(long offset, int whence) {
+        ErrnoException.failIf(whence >= SEEK_DATA && offset >= size(), Errno.ENXIO);
+        long target =
+                switch (whence) {
+                    case SEEK_SET, SEEK_DATA -> offset;
+                    case SEEK_CUR -> position + offset;
+                    case SEEK_END -> size() + offset;
+                    case SEEK_HOLE -> size();
+                    default -> -1;
+                };
+        ErrnoException.failIf(target < 0, Errno.EINVAL);
+        position = target;
+        return position;
+    }
+
+    public final long position() {
+        return position;
+    }
+
+    final void moveTo(long target) {
+        position = target;
+    }
+}

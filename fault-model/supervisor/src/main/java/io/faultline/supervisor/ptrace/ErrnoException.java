@@ -1,0 +1,33 @@
+package io.faultline.supervisor.ptrace;
+
+import io.faultline.jdk.Errno;
+
+/// A system call fails. The guest gets the error number as the call's result.
+public final class ErrnoException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final int errno;
+
+    public ErrnoException(int errno) {
+        super(Errno.text(errno), null, false, false);
+        this.errno = errno;
+    }
+
+    /// Returns a result, unless it is a negated error number.
+    public static long check(long result) {
+        if (result < 0) {
+            throw new ErrnoException((int) -result);
+        }
+        return result;
+    }
+
+    public static void failIf(boolean fails, int errno) {
+        if (fails) {
+            throw new ErrnoException(errno);
+        }
+    }
+
+    public int errno() {
+        return errno;
+    }
+}

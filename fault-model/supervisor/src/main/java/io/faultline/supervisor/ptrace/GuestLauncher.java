@@ -1,0 +1,261 @@
+package io.faultline.supervisor.ptrace;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.Instructions;
+import io.faultline.supervisor.amd64.SystemCall;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/// Starts the first process of a host, traced and filtered, and loads programs into processes.
+///
+/// A JVM cannot run code between `fork` and `exec`. So this spawns a shell that waits for input,
+/// and injects the set-up calls into it. If the JVM dies first, the shell sees the end of its input
+/// and exits.
+public final class GuestLauncher {
+    /// The user and group id that guests see.
+    public static final int USER = 999;
+
+    /// The limit of a guest's stack. Linux places memory mappings by it.
+    public static final long STACK = 8 << 20;
+
+    /// The real descriptors of a guest begin here.
+    public static final int FIRST_FREE_DESCRIPTOR = SharedPages.DESCRIPTOR + 1;
+
+    private static final String SHELL = "/bin/sh";
+    private static final int O_CLOEXEC = 0x8_0000;
+
+    /// `POSIX_SPAWN_` `SETPGROUP` keeps the terminal's signals away; also `SETSIGDEF`.
+    private static final int SPAWN_FLAGS = 0x06;
+
+    /// At least the size of the opaque structures of `posix_spawn`.
+    private static final int OPAQUE = 1024;
+
+    private static final int ADDR_NO_RANDOMIZE = 0x4_0000;
+    private static final int PR_SET_TSC = 26;
+    private static final int PR_TSC_SIGSEGV = 2;
+    private static final int PR_SET_NO_NEW_PRIVS = 38;
+    private static final int SECCOMP_SET_MODE_FILTER = 1;
+    private static final int SECCOMP_FILTER_FLAG_SPEC_ALLOW = 4;
+    private static final int RLIMIT_STACK = 3;
+    private static final int RLIMIT_CORE = 4;
+
+    private static final int AT_UID = 11;
+    private static final int AT_EGID = 14;
+    private static final int AT_RANDOM = 25;
+    private static final int AT_SYSINFO_EHDR = 33;
+
+    private static final MethodHandle SPAWN = RealSystem.function("posix_spawn", 6);
+    private static final MethodHandle INIT_ACTIONS =
+            RealSystem.function("posix_spawn_file_actions_init", 1);
+    private static final MethodHandle DESTROY_ACTIONS =
+            RealSystem.function("posix_spawn_file_actions_destroy", 1);
+    private static final MethodHandle ADD_DUP2 =
+            RealSystem.function("posix_spawn_file_actions_adddup2", 3);
+    private static final MethodHandle INIT_ATTRIBUTES =
+            RealSystem.function("posix_spawnattr_init", 1);
+    private static final MethodHandle SET_FLAGS =
+            RealSystem.function("posix_spawnattr_setflags", 2);
+    private static final MethodHandle SET_DEFAULTS =
+            RealSystem.function("posix_spawnattr_setsigdefault", 2);
+
+    private final RealSystem real;
+    private final SharedPages shared;
+    private final LongSupplier random;
+
+    /// This machine does not allow a step of the set-up. The message says what to do.
+    public static final class DeniedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        DeniedException(String message) {
+            super(message);
+        }
+    }
+
+    /// @param random supplies the random bytes that Linux gives each program
+    public GuestLauncher(RealSystem real, SharedPages shared, LongSupplier random) {
+        this.real = real;
+        this.shared = shared;
+        this.random = random;
+    }
+
+    /// A process that is ready to [load][#load] its program.
+    ///
+    /// @param harmless the calls that need not stop
+    /// @throws DeniedException if this machine does not allow it
+    public Tracee spawn(Set<SystemCall> harmless) {
+        real.checked(SystemCall.PIPE2, real.words(), O_CLOEXEC);
+        long pipe = real.readWords(1)[0];
+        try {
+            var tracee = new Tracee(real, spawnShell((int) pipe), false);
+            try {
+                confine(tracee, harmless);
+            } catch (RuntimeException e) {
+                tracee.kill();
+                tracee.reap();
+                throw e;
+            }
+            return tracee;
+        } finally {
+            real.call(SystemCall.CLOSE, (int) pipe);
+            real.call(SystemCall.CLOSE, pipe >>> Integer.SIZE);
+        }
+    }
+
+    private int spawnShell(long input) {
+        int error;
+        try (var arena = Arena.ofConfined()) {
+            long actions = arena.allocate(OPAQUE, Long.BYTES).address();
+            long attributes = arena.allocate(OPAQUE, Long.BYTES).address();
+            long allSignals = arena.allocate(OPAQUE, Long.BYTES).fill((byte) -1).address();
+            long shell = arena.allocateFrom(SHELL).address();
+            long arguments = arena.allocateFrom(ValueLayout.JAVA_LONG, shell, 0).address();
+            long _ = (long) INIT_ACTIONS.invokeExact(actions);
+            long _ = (long) ADD_DUP2.invokeExact(actions, input, 0L);
+            long _ =
+                    (long)
+                            ADD_DUP2.invokeExact(
+                                    actions, shared.file(), (long) SharedPages.DESCRIPTOR);
+            long _ = (long) INIT_ATTRIBUTES.invokeExact(attributes);
+            long _ = (long) SET_FLAGS.invokeExact(attributes, (long) SPAWN_FLAGS);
+            long _ = (long) SET_DEFAULTS.invokeExact(attributes, allSignals);
+            error =
+                    (int)
+                            (long)
+                                    SPAWN.invokeExact(
+                                            real.words(),
+                                            shell,
+                                            actions,
+                                            attributes,
+                                            arguments,
+                                            arguments + Long.BYTES);
+            long _ = (long) DESTROY_ACTIONS.invokeExact(actions);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot call posix_spawn", e);
+        }
+        if (error != 0) {
+            throw new DeniedException(SHELL + " does not start: " + Errno.text(error));
+        }
+        return (int) real.readWords(1)[0];
+    }
+
+    private void confine(Tracee tracee, Set<SystemCall> harmless) {
+        try {
+            tracee.seize();
+        } catch (ErrnoException e) {
+            throw new DeniedException(
+                    "ptrace is denied ("
+                            + e.getMessage()
+                            + "); set the sysctl kernel.yama.ptrace_scope to 0 or 1, or give the"
+                            + " container --cap-add SYS_PTRACE");
+        }
+        if (tracee.execute(SystemCall.PERSONALITY, ADDR_NO_RANDOMIZE) < 0) {
+            throw new DeniedException(
+                    "address randomisation cannot be switched off, so runs would not repeat; start"
+                        + " the container with --security-opt seccomp=unconfined, or with a profile"
+                        + " that allows personality(ADDR_NO_RANDOMIZE)");
+        }
+        require(
+                "close_range, which needs Linux 5.9,",
+                tracee.execute(SystemCall.CLOSE_RANGE, FIRST_FREE_DESCRIPTOR, -1, 0));
+        tracee.execute(SystemCall.CLOSE_RANGE, 1, SharedPages.DESCRIPTOR - 1, 0);
+        try {
+            shared.mapInto(tracee);
+        } catch (ErrnoException e) {
+            require("executable shared memory", -e.errno());
+        }
+        require(
+                "a stack limit of 8 MB",
+                real.call(
+                        SystemCall.PRLIMIT64,
+                        tracee.tid(),
+                        RLIMIT_STACK,
+                        real.words(STACK, STACK),
+                        0));
+        real.call(SystemCall.PRLIMIT64, tracee.tid(), RLIMIT_CORE, real.words(0, 0), 0);
+        require("trapping rdtsc", tracee.execute(SystemCall.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV));
+        require("no_new_privs", tracee.execute(SystemCall.PRCTL, PR_SET_NO_NEW_PRIVS, 1));
+        tracee.memory()
+                .writeLongs(
+                        SharedPages.SCRATCH, new SeccompFilter(harmless).at(SharedPages.SCRATCH));
+        require(
+                "seccomp",
+                tracee.execute(
+                        SystemCall.SECCOMP,
+                        SECCOMP_SET_MODE_FILTER,
+                        SECCOMP_FILTER_FLAG_SPEC_ALLOW,
+                        SharedPages.SCRATCH));
+        tracee.filterInstalled();
+        tracee.setSignalMask(0);
+    }
+
+    private static void require(String what, long result) {
+        if (result < 0) {
+            throw new DeniedException(what + " is not available: " + Errno.text((int) -result));
+        }
+    }
+
+    /// Loads the first program of a [spawned][#spawn] process.
+    ///
+    /// @param environment each as `NAME=value`
+    /// @throws ErrnoException as `execve` fails
+    public void load(Tracee tracee, String path, List<String> arguments, List<String> environment) {
+        long table = SharedPages.SCRATCH + Abi.PAGE;
+        var pointers = new long[arguments.size() + environment.size() + 2];
+        long free = table + (long) Long.BYTES * pointers.length;
+        int index = 0;
+        for (var strings : List.of(arguments, environment)) {
+            for (var string : strings) {
+                var bytes = (string + '\0').getBytes(StandardCharsets.UTF_8);
+                tracee.memory().write(free, bytes);
+                pointers[index++] = free;
+                free += bytes.length;
+            }
+            index++;
+        }
+        tracee.memory().writeLongs(table, pointers);
+        load(tracee, path, table, table + Long.BYTES * (arguments.size() + 1L));
+    }
+
+    /// Replaces the program of a process, with arguments in its own memory.
+    ///
+    /// @throws ErrnoException as `execve` fails
+    public void load(Tracee tracee, String path, long arguments, long environment) {
+        ErrnoException.check(
+                tracee.execute(SystemCall.EXECVE, shared.path(path), arguments, environment));
+        rewriteAuxiliaryVector(tracee);
+        shared.mapInto(tracee);
+        tracee.finish(0);
+    }
+
+    /// Replaces what Linux tells a new program on its stack (`getauxval(3)`).
+    private void rewriteAuxiliaryVector(Tracee tracee) {
+        var memory = tracee.memory();
+        long at = tracee.registers().stackPointer();
+        at += Long.BYTES * (memory.readLong(at) + 2);
+        while (memory.readLong(at) != 0) {
+            at += Long.BYTES;
+        }
+        at += Long.BYTES;
+        for (long key = memory.readLong(at); key != 0; key = memory.readLong(at)) {
+            long value = at + Long.BYTES;
+            if (key == AT_SYSINFO_EHDR) {
+                long kernels = memory.readLong(value);
+                tracee.callAt(
+                        kernels + Instructions.findSystemCall(memory.read(kernels, 2 * Abi.PAGE)));
+                memory.writeLongs(value, SharedPages.VDSO);
+            } else if (key == AT_RANDOM) {
+                memory.writeLongs(memory.readLong(value), random.getAsLong(), random.getAsLong());
+            } else if (key >= AT_UID && key <= AT_EGID) {
+                memory.writeLongs(value, USER);
+            }
+            at += 2 * Long.BYTES;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.faultline.supervisor.ptrace;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.SystemCall;
+
+import java.io.ByteArrayOutputStream;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/// The memory of a traced thread. An invalid address fails the guest's call with `EFAULT`.
+public final class GuestMemory {
+    private static final int PATH_MAX = 4096;
+
+    /// Most strings are shorter.
+    private static final int STRING_CHUNK = 256;
+
+    private final RealSystem real;
+    private final int tid;
+
+    GuestMemory(RealSystem real, int tid) {
+        this.real = real;
+        this.tid = tid;
+    }
+
+    public byte[] read(long address, int length) {
+        var bytes = new byte[length];
+        read(address, bytes, 0, length);
+        return bytes;
+    }
+
+    public void read(long address, byte[] to, int offset, int length) {
+        for (int done = 0; done < length; done += RealSystem.BUFFER) {
+            int count = Math.min(RealSystem.BUFFER, length - done);
+            transfer(SystemCall.PROCESS_VM_READV, address + done, count);
+            MemorySegment.copy(real.buffer(), ValueLayout.JAVA_BYTE, 0, to, offset + done, count);
+        }
+    }
+
+    public void write(long address, byte[] from, int offset, int length) {
+        for (int done = 0; done < length; done += RealSystem.BUFFER) {
+            int count = Math.min(RealSystem.BUFFER, length - done);
+            MemorySegment.copy(from, offset + done, real.buffer(), ValueLayout.JAVA_BYTE, 0, count);
+            transfer(SystemCall.PROCESS_VM_WRITEV, address + done, count);
+        }
+    }
+
+    private void transfer(SystemCall call, long address, int count) {
+        long vectors = real.words(real.buffer().address(), count, address, count);
+        ErrnoException.failIf(
+                real.call(call, tid, vectors, 1, vectors + 2 * Long.BYTES, 1, 0) != count,
+                Errno.EFAULT);
+    }
+
+    public ByteBuffer struct(long address, int size) {
+        return Abi.struct(read(address, size));
+    }
+
+    public long readLong(long address) {
+        return struct(address, Long.BYTES).getLong();
+    }
+
+    public int readInt(long address) {
+        return struct(address, Integer.BYTES).getInt();
+    }
+
+    /// A string that ends with a zero byte.
+    public String readString(long address) {
+        var text = new ByteArrayOutputStream();
+        while (text.size() < PATH_MAX) {
+            long at = address + text.size();
+            var chunk = read(at, (int) Math.min(STRING_CHUNK, Abi.PAGE - (at & Abi.PAGE - 1)));
+            for (int i = 0; i < chunk.length; i++) {
+                if (chunk[i] == 0) {
+                    text.write(chunk, 0, i);
+                    return text.toString(StandardCharsets.UTF_8);
+                }
+            }
+            text.writeBytes(chunk);
+        }
+        throw new ErrnoException(Errno.ENAMETOOLONG);
+    }
+
+    /// Does nothing at address 0, with which callers decline a result.
+    public void write(long address, byte[] bytes) {
+        if (address != 0) {
+            write(address, bytes, 0, bytes.length);
+        }
+    }
+
+    public void write(long address, ByteBuffer struct) {
+        write(address, struct.array());
+    }
+
+    public void writeInt(long address, int value) {
+        write(address, Abi.struct(Integer.BYTES).putInt(value));
+    }
+
+    public void writeLongs(long address, long... values) {
+        var struct = Abi.struct(Long.BYTES * values.length);
+        struct.asLongBuffer().put(values);
+        write(address, struct);
+    }
+}

@@ -1,0 +1,153 @@
+package io.faultline.supervisor.ptrace;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.SystemCall;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Makes system calls of this JVM. Only the thread that has created an instance may use it.
+public final class RealSystem implements AutoCloseable {
+    /// The size of the [#buffer].
+    public static final int BUFFER = 1 << 18;
+
+    public static final int AT_FDCWD = -100;
+
+    private static final int PATH_MAX = 4096;
+    private static final int ARGUMENTS = 6;
+
+    private static final long ERRNO =
+            Linker.Option.captureStateLayout()
+                    .byteOffset(MemoryLayout.PathElement.groupElement("errno"));
+    private static final MethodHandle SYSCALL =
+            function(
+                    "syscall",
+                    ARGUMENTS + 1,
+                    Linker.Option.captureCallState("errno"),
+                    Linker.Option.firstVariadicArg(1));
+
+    private final Arena arena = Arena.ofConfined();
+    private final MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
+    private final MemorySegment buffer = arena.allocate(BUFFER, Long.BYTES);
+    private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, 32);
+    private final MemorySegment[] paths = {arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)};
+    private int nextPath;
+
+    /// A function of the C library whose parameters and result are all passed as 64-bit words.
+    @SuppressWarnings("restricted")
+    static MethodHandle function(String name, int parameters, Linker.Option... options) {
+        var linker = Linker.nativeLinker();
+        var layouts = new MemoryLayout[parameters];
+        Arrays.fill(layouts, ValueLayout.JAVA_LONG);
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name),
+                FunctionDescriptor.of(ValueLayout.JAVA_LONG, layouts),
+                options);
+    }
+
+    /// Makes a call, and repeats it if a signal interrupts it.
+    ///
+    /// @return its result, or a negated error number
+    public long call(SystemCall call, long... arguments) {
+        var all = Arrays.copyOf(arguments, ARGUMENTS);
+        try {
+            while (true) {
+                long result =
+                        (long)
+                                SYSCALL.invokeExact(
+                                        state,
+                                        (long) call.number(),
+                                        all[0],
+                                        all[1],
+                                        all[2],
+                                        all[3],
+                                        all[4],
+                                        all[5]);
+                if (result != -1) {
+                    return result;
+                }
+                int errno = state.get(ValueLayout.JAVA_INT, ERRNO);
+                if (errno != Errno.EINTR) {
+                    return -errno;
+                }
+            }
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /// Makes a call whose failure is the guest's.
+    ///
+    /// @throws ErrnoException if it fails
+    public long checked(SystemCall call, long... arguments) {
+        return ErrnoException.check(call(call, arguments));
+    }
+
+    /// Native memory for the data of one call.
+    public MemorySegment buffer() {
+        return buffer;
+    }
+
+    /// A copy of the beginning of the [#buffer].
+    public byte[] buffered(long length) {
+        var bytes = new byte[(int) length];
+        MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, bytes.length);
+        return bytes;
+    }
+
+    /// Stores a small structure, and returns its address. The next one replaces it.
+    public long words(long... values) {
+        MemorySegment.copy(values, 0, words, ValueLayout.JAVA_LONG, 0, values.length);
+        return words.address();
+    }
+
+    /// The first words of the structure at [#words(long...)].
+    long[] readWords(int count) {
+        var values = new long[count];
+        MemorySegment.copy(words, ValueLayout.JAVA_LONG, 0, values, 0, count);
+        return values;
+    }
+
+    /// Stores a path, and returns its address. The last two remain valid.
+    public long path(String path) {
+        var bytes = (path + '\0').getBytes(StandardCharsets.UTF_8);
+        ErrnoException.failIf(bytes.length > PATH_MAX, Errno.ENAMETOOLONG);
+        nextPath ^= 1;
+        MemorySegment.copy(bytes, 0, paths[nextPath], ValueLayout.JAVA_BYTE, 0, bytes.length);
+        return paths[nextPath].address();
+    }
+
+    /// The target of a symbolic link; empty for any other file.
+    public Optional<String> readLink(String path) {
+        long length = call(SystemCall.READLINKAT, AT_FDCWD, path(path), buffer.address(), PATH_MAX);
+        return length < 0
+                ? Optional.empty()
+                : Optional.of(new String(buffered(length), StandardCharsets.UTF_8));
+    }
+
+    /// The text of a file in `/proc`.
+    public String readText(String path) {
+        long file = checked(SystemCall.OPENAT, AT_FDCWD, path(path), 0);
+        long length = 0;
+        for (long read = 1; read > 0; length += Math.max(0, read)) {
+            read = call(SystemCall.READ, file, buffer.address() + length, BUFFER - length);
+        }
+        call(SystemCall.CLOSE, file);
+        return new String(buffered(length), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        arena.close();
+    }
+}

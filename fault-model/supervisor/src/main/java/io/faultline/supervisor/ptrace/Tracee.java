@@ -1,0 +1,320 @@
+package io.faultline.supervisor.ptrace;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.Instructions;
+import io.faultline.supervisor.amd64.Registers;
+import io.faultline.supervisor.amd64.SystemCall;
+
+import java.nio.ByteBuffer;
+import java.util.function.Predicate;
+
+/// A real thread under `ptrace(2)`. It is stopped except during a call of one of these methods.
+public final class Tracee {
+    /// The size of `siginfo_t`.
+    public static final int SIGNAL_INFO_SIZE = 128;
+
+    private static final int PEEKTEXT = 1;
+    private static final int POKETEXT = 4;
+    private static final int CONT = 7;
+    private static final int GETREGS = 12;
+    private static final int SETREGS = 13;
+    private static final int SYSCALL = 24;
+    private static final int GETEVENTMSG = 0x4201;
+    private static final int GETSIGINFO = 0x4202;
+    private static final int SETSIGINFO = 0x4203;
+    private static final int SEIZE = 0x4206;
+    private static final int INTERRUPT = 0x4207;
+    private static final int GETSIGMASK = 0x420A;
+    private static final int SETSIGMASK = 0x420B;
+
+    /// `PTRACE_O_` `TRACESYSGOOD`, `TRACEFORK`, `TRACEVFORK`, `TRACECLONE`, `TRACEEXEC`,
+    /// `TRACEEXIT`, `TRACESECCOMP` and `EXITKILL`.
+    private static final int OPTIONS = 0x10_00DF;
+
+    private static final int WAIT_ALL = 0x4000_0000;
+    private static final int SIGKILL = 9;
+    private static final int ERESTARTSYS = 512;
+
+    private final RealSystem real;
+    private final int tid;
+    private final GuestMemory memory;
+
+    /// As the guest has left them.
+    private Registers registers;
+
+    /// The address of a system call instruction, for calls that the supervisor injects.
+    private long callAddress;
+
+    /// Whether it is stopped at the entry of a call, which can still be replaced.
+    private boolean isAtEntry;
+
+    private boolean isFiltered;
+    private boolean isInterrupted;
+    private Tracee clone;
+
+    Tracee(RealSystem real, int tid, boolean isFiltered) {
+        this.real = real;
+        this.tid = tid;
+        this.isFiltered = isFiltered;
+        this.memory = new GuestMemory(real, tid);
+    }
+
+    /// The real thread id.
+    public int tid() {
+        return tid;
+    }
+
+    public GuestMemory memory() {
+        return memory;
+    }
+
+    public Registers registers() {
+        return registers;
+    }
+
+    /// Attaches to a running process, and stops it at the entry of its next system call.
+    void seize() {
+        real.checked(SystemCall.PTRACE, SEIZE, tid, 0, OPTIONS);
+        ptrace(INTERRUPT, 0, 0);
+        await();
+        do {
+            advance(SYSCALL, Stop::isCallBoundary);
+            load();
+        } while (registers.result() != -Errno.ENOSYS);
+        isAtEntry = true;
+    }
+
+    void filterInstalled() {
+        isFiltered = true;
+    }
+
+    /// Runs the guest's code until the next stop.
+    ///
+    /// @param signal to deliver; 0 for none
+    public Stop resume(int signal) {
+        var stop = request(CONT, signal);
+        isAtEntry = stop.isIntercepted();
+        if (isAtEntry) {
+            load();
+        } else if (isInterrupted && stop.signal() != 0) {
+            store(registers.copy().interrupted(-ERESTARTSYS));
+        }
+        isInterrupted = false;
+        return stop;
+    }
+
+    /// Has the real kernel execute a call for this thread. The thread then needs [#finish] or
+    /// [#restart].
+    ///
+    /// @return the result, or a negated error number
+    public long execute(SystemCall call, long... arguments) {
+        enter();
+        store(registers.copy().replaceCall(call, arguments));
+        isAtEntry = false;
+        var stop = request(SYSCALL, 0);
+        if (stop.hasCloned()) {
+            adopt((int) eventMessage());
+        }
+        if (!stop.isCallBoundary()) {
+            requireAlive(stop);
+            advance(SYSCALL, Stop::isCallBoundary);
+        }
+        var after = fetch();
+        if (stop.hasExecuted()) {
+            registers = after;
+        }
+        return after.result();
+    }
+
+    /// Brings the thread to the entry of a harmless call, without running any of its own code.
+    private void enter() {
+        if (!isAtEntry) {
+            long mask = signalMask();
+            setSignalMask(-1);
+            store(registers.copy().jumpToCall(callAddress, SystemCall.GETPID.number()));
+            advance(
+                    isFiltered ? CONT : SYSCALL,
+                    isFiltered ? Stop::isIntercepted : Stop::isCallBoundary);
+            setSignalMask(mask);
+        }
+    }
+
+    private void adopt(int child) {
+        clone = new Tracee(real, child, true);
+        clone.await();
+        clone.load();
+        clone.store(clone.registers.withArgumentsOf(registers));
+    }
+
+    /// The thread that the last executed `clone` has created. It has not run yet.
+    public Tracee lastClone() {
+        return clone;
+    }
+
+    /// After `execve`, names a system call instruction in the new program.
+    void callAt(long address) {
+        callAddress = address;
+    }
+
+    /// Makes the intercepted call return a result.
+    public void finish(long result) {
+        store(registers.copy().returning(result));
+        isAtEntry = false;
+    }
+
+    /// Makes the thread repeat the intercepted call.
+    public void restart() {
+        store(registers.copy().jumpToCall(registers.callAddress(), registers.callNumber()));
+        isAtEntry = false;
+    }
+
+    /// Lets a pending signal interrupt the intercepted call. Linux then restarts the call or fails
+    /// it with `EINTR`, depending on the handler's `SA_RESTART`.
+    public void interrupt() {
+        restart();
+        isInterrupted = true;
+    }
+
+    /// Ends this thread alone. It must not be the first thread of its process.
+    public void exit() {
+        enter();
+        store(registers.copy().replaceCall(SystemCall.EXIT, 0));
+        ptrace(CONT, 0, 0);
+        reap();
+    }
+
+    /// Kills the whole process. Each of its threads must then be [reaped][#reap], the first one
+    /// last.
+    public void kill() {
+        real.call(SystemCall.KILL, tid, SIGKILL);
+    }
+
+    /// Lets a dying thread go on, if it is stopped.
+    public void release() {
+        real.call(SystemCall.PTRACE, CONT, tid, 0, 0);
+    }
+
+    /// Waits until a dying thread is gone.
+    public void reap() {
+        while (!await().isGone()) {
+            release();
+        }
+    }
+
+    /// The wait status of a process whose thread has stopped at its exit.
+    public int exitStatus(Stop stop) {
+        return stop.isGone() ? stop.status() : (int) eventMessage();
+    }
+
+    /// If the thread has trapped on reading the time stamp counter, completes that instruction.
+    public boolean emulateTimestampRead(long cycles) {
+        var trapped = fetch();
+        int length;
+        try {
+            length =
+                    Instructions.timestampReadLength(
+                            memory.read(trapped.instructionPointer(), Instructions.LOOKAHEAD));
+        } catch (ErrnoException _) {
+            return false; // It has jumped to an invalid address.
+        }
+        if (length > 0) {
+            store(trapped.afterTimestampRead(cycles, length));
+        }
+        return length > 0;
+    }
+
+    /// Overwrites code, which the thread itself cannot write.
+    public void patch(long address, byte[] code) {
+        for (int done = 0; done < code.length; done += Long.BYTES) {
+            ptrace(PEEKTEXT, address + done, real.words());
+            var word = Abi.struct(Long.BYTES).putLong(0, real.readWords(1)[0]);
+            word.put(code, done, Math.min(Long.BYTES, code.length - done));
+            ptrace(POKETEXT, address + done, word.getLong(0));
+        }
+    }
+
+    /// The blocked signals; bit 0 stands for signal 1.
+    public long signalMask() {
+        ptrace(GETSIGMASK, Long.BYTES, real.words());
+        return real.readWords(1)[0];
+    }
+
+    void setSignalMask(long mask) {
+        ptrace(SETSIGMASK, Long.BYTES, real.words(mask));
+    }
+
+    /// The `si_code` of the signal at which it has stopped.
+    public int signalCode() {
+        ptrace(GETSIGINFO, 0, real.words());
+        return (int) real.readWords(2)[1];
+    }
+
+    /// Replaces the `siginfo_t` of the signal at which it has stopped.
+    public void describeSignal(ByteBuffer info) {
+        var words = new long[SIGNAL_INFO_SIZE / Long.BYTES];
+        info.rewind().asLongBuffer().get(words);
+        ptrace(SETSIGINFO, 0, real.words(words));
+    }
+
+    private long eventMessage() {
+        ptrace(GETEVENTMSG, 0, real.words());
+        return real.readWords(1)[0];
+    }
+
+    private void advance(int how, Predicate<Stop> target) {
+        for (var stop = request(how, 0); !target.test(stop); stop = request(how, 0)) {
+            requireAlive(stop);
+        }
+    }
+
+    private void requireAlive(Stop stop) {
+        if (stop.isExit()) {
+            throw killedOutside();
+        }
+    }
+
+    /// The failure of a run whose guest was killed by something other than the simulation.
+    public IllegalStateException killedOutside() {
+        return new IllegalStateException(
+                "the real process "
+                        + tid
+                        + " was killed from outside the simulation, possibly for lack of memory");
+    }
+
+    private Stop request(int how, int signal) {
+        ptrace(how, 0, signal);
+        return await();
+    }
+
+    private Stop await() {
+        long result = real.call(SystemCall.WAIT4, tid, real.words(), WAIT_ALL, 0);
+        return new Stop(result < 0 ? SIGKILL : (int) real.readWords(1)[0]);
+    }
+
+    private void load() {
+        registers = fetch();
+        callAddress = registers.callAddress();
+    }
+
+    private Registers fetch() {
+        ptrace(GETREGS, 0, real.words());
+        return new Registers(real.readWords(Registers.COUNT));
+    }
+
+    private void store(Registers values) {
+        ptrace(SETREGS, 0, real.words(values.words()));
+    }
+
+    private void ptrace(int request, long address, long data) {
+        long result = real.call(SystemCall.PTRACE, request, tid, address, data);
+        if (result == -Errno.ESRCH) {
+            throw killedOutside();
+        }
+        if (result < 0) {
+            throw new IllegalStateException(
+                    "ptrace request 0x%x has failed: %s"
+                            .formatted(request, Errno.text((int) -result)));
+        }
+    }
+}
