@@ -870,6 +870,15 @@ public final class Simulation {
         return eventHash;
     }
 
+    /// Wraps the work of a thread that acts for events: this is the thread's current simulation. It
+    /// may use it only while an event waits for the thread.
+    public Runnable bound(Runnable work) {
+        return () -> {
+            bind();
+            work.run();
+        };
+    }
+
     /// Makes this the simulation of the calling thread.
     void bind() {
         CURRENT.set(this);

@@ -113,6 +113,13 @@ public sealed interface ProgramObserved extends OfPart {
     @Sentence(about = TRUTH, value = "{reason}")
     record UnsupportedFeature(String reason, boolean fatal) implements ProgramObserved {}
 
+    @Definition(
+            "thread `thread` of a native program returns `result` from the system call `name`; only"
+                    + " in the reruns of `check --determinism`")
+    @Sentence(about = TRUTH, value = "thread {thread}: {name}({arguments}) = {result}")
+    record SystemCallReturned(int thread, String name, String arguments, long result)
+            implements ProgramObserved {}
+
     @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")
     record PortOpened(int port) implements ProgramObserved {}

@@ -4,23 +4,14 @@ import io.faultline.jdk.GuestJvm;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
-import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Upgradable;
-import io.faultline.model.network.Message;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
-import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
-import io.faultline.model.runtime.disk.HostDisks;
-import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.launch.ProcessLaunch;
-import io.faultline.model.runtime.launch.StartDate;
-import io.faultline.model.runtime.net.NameService;
-import io.faultline.model.runtime.net.NetworkStack;
 
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,41 +19,34 @@ import java.util.TreeMap;
 
 /// The events of a [ProcessSpec]: one start after the other.
 @Entity
-class JavaProcess extends Guest implements Upgradable {
+class JavaProcess extends HostedProcess implements Upgradable {
 
     /// How often it is looked whether threads get on.
     private static final long PERIOD = 10_000_000_000L;
 
     private ProcessSpec command;
-    private final NetworkStack network;
-    private final OutputObserver printed = new OutputObserver();
-    private final HostDisks disks;
-    private final StartDate startDate;
-    private ProgramDisk disk;
     private GuestJvm jvm;
-    private int starts;
+
     private Set<String> stuck = Set.of();
     private boolean hangs;
 
-    /// Whether it got `SIGTERM` and has not been restarted yet.
-    private boolean isTerminated;
-
-    private boolean hasListened;
-
     JavaProcess(String name, World world, ProcessSpec command) {
-        super(name, world.node(command.node()));
-        this.network = NameService.of(world).stack(host());
+        super(
+                name,
+                world,
+                new Lifetime(
+                        command.node(),
+                        command.folder(),
+                        command.fileSystem(),
+                        command.starts(),
+                        command.restartAfter()));
         this.command = command;
-        this.disks = HostDisks.of(world);
-        this.startDate = StartDate.of(world);
-        command.launch().startDate().ifPresent(startDate::set);
-        command.folder().ifPresent(root -> disks.add(command.node().name(), root));
-        disks.use(command.node().name(), command.fileSystem());
+        command.launch().startDate().ifPresent(startDate()::set);
     }
 
     @Override
     public void start() {
-        startIn(untilFirstStart());
+        scheduleFirstStart();
         command.runEnds().ifPresent(end -> checkWaitsAt(end.toNanos()));
     }
 
@@ -72,40 +56,18 @@ class JavaProcess extends Guest implements Upgradable {
                 nanos - Kronos.currentTime(), Turn.SAMPLING.ofNobody(), () -> this.checkWaits());
     }
 
-    /// What the clocks show when the run begins, in nanoseconds since 1970.
-    @NonEvent
-    long startDate() {
-        return startDate.epochNanos();
-    }
-
-    private long untilFirstStart() {
-        return Math.max(0, command.starts().toNanos() - Kronos.currentTime());
-    }
-
-    @NonEvent
-    private void startIn(long nanos) {
-        int incarnation = host().incarnation();
-        Kronos.after(nanos, Turn.DELIVERY.ofNobody(), () -> this.boot(incarnation));
-    }
-
-    /// Starts the program if its node has not crashed since then.
-    public void boot(int incarnation) {
-        if (!host().isUp() || host().incarnation() != incarnation) {
-            return;
-        }
-        if (disk == null && command.folder().isPresent()) {
-            disk = new ProgramDisk(this, command.folder().orElseThrow(), disks);
-        }
-        Kronos.observe(new ProgramStarted(++starts));
+    @Override
+    void launch(int start) {
         hangs = false;
-        if (disk != null) {
-            disk.showApplication(command.launch().directories());
+        if (disk() != null) {
+            disk().showApplication(command.launch().directories());
         }
-        var launch = new ProcessLaunch(command.launch(), command.node().name(), startDate);
+        var launch = new ProcessLaunch(command.launch(), command.node().name(), startDate());
         var loader = LoaderPool.loader(command, launch);
         jvm =
                 LoaderPool.start(
-                        new NodePlatform(this, command, network, disk, printed::add, this::ended),
+                        new NodePlatform(
+                                this, command, network(), disk(), printed()::add, this::ended),
                         loader,
                         () -> main(loader, launch));
         lookLater(jvm);
@@ -168,15 +130,7 @@ class JavaProcess extends Guest implements Upgradable {
     private void ended(int code) {
         jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
         jvm.kill(); // Nothing of it is left.
-        printed.end();
-        Kronos.observe(new ProgramExited(code));
-        if (host().isLeaving()) {
-            host().stopOnceDone(host().incarnation());
-        } else if (isTerminated) {
-            nodeStopCancelled();
-        } else {
-            command.restartAfter().ifPresent(time -> startIn(time.toNanos()));
-        }
+        exited(code);
     }
 
     private void main(ProgramLoader loader, ProcessLaunch launch) {
@@ -190,25 +144,8 @@ class JavaProcess extends Guest implements Upgradable {
     }
 
     @Override
-    protected void handle(Message message) {}
-
-    @Override
-    @NonEvent
-    public void nodeIsToStop() {
-        if (!isAtRest()) {
-            isTerminated = true;
-            jvm.terminate();
-        }
-    }
-
-    /// `SIGTERM` cannot be taken back, so the program restarts as soon as it has exited.
-    @Override
-    @NonEvent
-    public void nodeStopCancelled() {
-        if (isTerminated && isAtRest()) {
-            isTerminated = false;
-            startIn(0);
-        }
+    void terminate() {
+        jvm.terminate();
     }
 
     @Override
@@ -218,13 +155,7 @@ class JavaProcess extends Guest implements Upgradable {
     }
 
     @Override
-    @NonEvent
-    public void nodeCrashed() {
-        isTerminated = false;
-        hasListened |= !network.listening().isEmpty();
-        if (!host().hasPower()) {
-            network.powerOff(); // Before sockets are closed, since no message says so.
-        }
+    void kill() {
         if (!isAtRest()) {
             for (var cycle : jvm.newDeadlocks()) {
                 this.hadDeadlock(cycle); // An event, so that it is observed in the program's name.
@@ -232,29 +163,6 @@ class JavaProcess extends Guest implements Upgradable {
         }
         if (jvm != null) {
             jvm.kill();
-            printed.end();
-        }
-        if (disk != null && host().hasStopped()) {
-            disk.store();
-        } else if (disk != null && !host().hasPower()) {
-            disk.powerOff();
-        }
-    }
-
-    @Override
-    @NonEvent
-    public void nodeLosesPower() {
-        network.powerOff();
-        if (disk != null) {
-            disk.powerOff();
-        }
-    }
-
-    @Override
-    @NonEvent
-    public void nodeWiped() {
-        if (disk != null) {
-            disk.renew();
         }
     }
 
@@ -262,18 +170,5 @@ class JavaProcess extends Guest implements Upgradable {
     @NonEvent
     public void install(String version) {
         command = command.in(version);
-    }
-
-    /// A program that has been a server is ready when it listens on a port again.
-    @Override
-    @NonEvent
-    public boolean isReady() {
-        return !hasListened || !network.listening().isEmpty();
-    }
-
-    @Override
-    @NonEvent
-    public void nodeRestarted() {
-        startIn(untilFirstStart());
     }
 }

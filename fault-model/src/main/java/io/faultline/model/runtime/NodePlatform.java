@@ -32,12 +32,6 @@ import java.util.function.IntConsumer;
 /// are events of the guest that the program is, so that they stand still when the node is paused.
 public final class NodePlatform implements Platform {
 
-    /// How long it takes at least until a thread runs that could, in nanoseconds.
-    private static final long WAKING = 500;
-
-    /// How much longer it takes at most.
-    private static final int LATE = 5_000;
-
     private final Guest guest;
     private final ProcessSpec command;
     private final BiConsumer<byte[], Boolean> printed;
@@ -45,10 +39,10 @@ public final class NodePlatform implements Platform {
     private final Sockets sockets;
     private final ProgramDisk disk;
     private final Folder folder;
-    private final long stepTakes;
+    private final ThreadWakeups wakeups;
     private final long nanoTimeOrigin;
     private final long startDate;
-    private final boolean isSlowed;
+
     private final RandomStream chance;
     private final RandomStream order;
     private final LineBuffer sdk =
@@ -85,10 +79,11 @@ public final class NodePlatform implements Platform {
         this.printed = printed;
         this.ended = ended;
         this.disk = disk;
-        this.stepTakes = command.stepTime().toNanos();
+
         this.nanoTimeOrigin = guest.host().nanoTimeOrigin();
-        this.startDate = guest instanceof JavaProcess process ? process.startDate() : BEGINNING;
-        this.isSlowed = disk != null; // A part of a service counts its tasks instead.
+        this.startDate =
+                guest instanceof JavaProcess process ? process.startDate().epochNanos() : BEGINNING;
+
         this.folder =
                 disk != null
                         ? disk.folder(
@@ -100,6 +95,9 @@ public final class NodePlatform implements Platform {
                                 .orElse(null);
         this.chance = Kronos.random("program/" + guest);
         this.order = Kronos.random("threads/" + guest);
+        // A part of a service has no disk, and counts its tasks instead of being slowed.
+        this.wakeups =
+                new ThreadWakeups(guest.host(), order, command.stepTime().toNanos(), disk != null);
     }
 
     /// The program that runs on it.
@@ -170,13 +168,7 @@ public final class NodePlatform implements Platform {
 
     @Override
     public void ready(Step step) {
-        long late = WAKING + (order.nextLong() >>> 1) % LATE;
-        var host = guest.host();
-        if (stepTakes > 0 || isSlowed && host.laboursOverMessages()) {
-            host.enqueue(late + stepTakes, Turn.DELIVERY.ofNobody(), () -> post(step));
-        } else {
-            Kronos.after(late, Turn.DELIVERY.ofNobody(), () -> post(step));
-        }
+        wakeups.schedule(0, () -> post(step));
     }
 
     @Override

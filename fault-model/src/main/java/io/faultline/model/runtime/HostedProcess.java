@@ -1,0 +1,199 @@
+package io.faultline.model.runtime;
+
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.NonEvent;
+import io.faultline.model.Guest;
+import io.faultline.model.Turn;
+import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.network.Message;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.disk.FileSystemModel;
+import io.faultline.model.runtime.disk.HostDisks;
+import io.faultline.model.runtime.disk.ProgramDisk;
+import io.faultline.model.runtime.launch.StartDate;
+import io.faultline.model.runtime.net.NameService;
+import io.faultline.model.runtime.net.NetworkStack;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The life cycle that all programs share: one start after another, as faults stop and restart
+/// their node.
+@Entity
+abstract class HostedProcess extends Guest {
+    private final NetworkStack network;
+    private final OutputObserver printed = new OutputObserver();
+    private final HostDisks disks;
+    private final StartDate startDate;
+    private final Lifetime lifetime;
+    private ProgramDisk disk;
+    private int starts;
+
+    /// Whether it was asked to terminate and has not been restarted yet.
+    private boolean isTerminated;
+
+    private boolean hasListened;
+
+    /// The settings that do not depend on the kind of program, as in [ProcessSpec].
+    record Lifetime(
+            NodeId node,
+            Optional<Path> folder,
+            FileSystemModel fileSystem,
+            Duration starts,
+            Optional<Duration> restartAfter) {}
+
+    HostedProcess(String name, World world, Lifetime lifetime) {
+        super(name, world.node(lifetime.node));
+        this.network = NameService.of(world).stack(host());
+        this.lifetime = lifetime;
+        this.disks = HostDisks.of(world);
+        this.startDate = StartDate.of(world);
+        lifetime.folder.ifPresent(root -> disks.add(lifetime.node.name(), root));
+        disks.use(lifetime.node.name(), lifetime.fileSystem);
+    }
+
+    /// Starts the program.
+    ///
+    /// @param start 1 for the first time
+    abstract void launch(int start);
+
+    /// Asks the running program to stop.
+    abstract void terminate();
+
+    /// Ends the program at once, if it has ever started.
+    abstract void kill();
+
+    NetworkStack network() {
+        return network;
+    }
+
+    OutputObserver printed() {
+        return printed;
+    }
+
+    /// Null before the first start, and for a program without files.
+    ProgramDisk disk() {
+        return disk;
+    }
+
+    StartDate startDate() {
+        return startDate;
+    }
+
+    @Override
+    public void start() {
+        scheduleFirstStart();
+    }
+
+    void scheduleFirstStart() {
+        startIn(untilFirstStart());
+    }
+
+    private long untilFirstStart() {
+        return Math.max(0, lifetime.starts.toNanos() - Kronos.currentTime());
+    }
+
+    @NonEvent
+    private void startIn(long nanos) {
+        int incarnation = host().incarnation();
+        Kronos.after(nanos, Turn.DELIVERY.ofNobody(), () -> this.boot(incarnation));
+    }
+
+    /// Starts the program if its node has not crashed since then.
+    public void boot(int incarnation) {
+        if (!host().isUp() || host().incarnation() != incarnation) {
+            return;
+        }
+        if (disk == null && lifetime.folder.isPresent()) {
+            disk = new ProgramDisk(this, lifetime.folder.orElseThrow(), disks);
+        }
+        Kronos.observe(new ProgramStarted(++starts));
+        launch(starts);
+    }
+
+    /// The program has ended by itself.
+    void exited(int code) {
+        printed.end();
+        Kronos.observe(new ProgramExited(code));
+        if (host().isLeaving()) {
+            host().stopOnceDone(host().incarnation());
+        } else if (isTerminated) {
+            nodeStopCancelled();
+        } else {
+            lifetime.restartAfter.ifPresent(time -> startIn(time.toNanos()));
+        }
+    }
+
+    @Override
+    protected void handle(Message message) {}
+
+    @Override
+    @NonEvent
+    public void nodeIsToStop() {
+        if (!isAtRest()) {
+            isTerminated = true;
+            terminate();
+        }
+    }
+
+    /// A signal cannot be taken back, so the program restarts as soon as it has exited.
+    @Override
+    @NonEvent
+    public void nodeStopCancelled() {
+        if (isTerminated && isAtRest()) {
+            isTerminated = false;
+            startIn(0);
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeCrashed() {
+        isTerminated = false;
+        hasListened |= !network.listening().isEmpty();
+        if (!host().hasPower()) {
+            network.powerOff(); // Before sockets are closed, since no message says so.
+        }
+        kill();
+        printed.end();
+        if (disk != null && host().hasStopped()) {
+            disk.store();
+        } else if (disk != null && !host().hasPower()) {
+            disk.powerOff();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeLosesPower() {
+        network.powerOff();
+        if (disk != null) {
+            disk.powerOff();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeWiped() {
+        if (disk != null) {
+            disk.renew();
+        }
+    }
+
+    /// A program that has been a server is ready when it listens on a port again.
+    @Override
+    @NonEvent
+    public boolean isReady() {
+        return !hasListened || !network.listening().isEmpty();
+    }
+
+    @Override
+    @NonEvent
+    public void nodeRestarted() {
+        startIn(untilFirstStart());
+    }
+}

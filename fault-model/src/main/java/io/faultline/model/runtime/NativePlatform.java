@@ -1,0 +1,148 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.Disk;
+import io.faultline.jdk.Sockets;
+import io.faultline.kernel.PostedEvent;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.model.Guest;
+import io.faultline.model.Turn;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
+import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.supervisor.SimulatedHost;
+import io.faultline.supervisor.TracedCall;
+
+import java.time.Duration;
+
+/// A node as the host of one start of a native program. Its steps are events of the program, so
+/// they stand still while the node is paused.
+final class NativePlatform implements SimulatedHost {
+    private final NativeProcess process;
+    private final Node node;
+    private final ThreadWakeups wakeups;
+    private final RandomStream random;
+    private final long nanoTimeOrigin;
+
+    NativePlatform(NativeProcess process, Duration stepTime) {
+        this.process = process;
+        node = process.host();
+        wakeups =
+                new ThreadWakeups(
+                        node, Kronos.random("threads/" + process), stepTime.toNanos(), true);
+        random = Kronos.random("program/" + process);
+        nanoTimeOrigin = node.nanoTimeOrigin();
+    }
+
+    private static final class Step extends PostedEvent {
+        private final Guest guest;
+        private final Runnable action;
+
+        Step(Guest guest, Runnable action) {
+            this.guest = guest;
+            this.action = action;
+        }
+
+        @Override
+        protected void run() {
+            action.run();
+        }
+
+        @Override
+        public Object entity() {
+            return guest;
+        }
+
+        @Override
+        public String signature() {
+            return "step()";
+        }
+    }
+
+    private void post(Runnable action) {
+        Simulation.current("a program").post(new Step(process, action));
+    }
+
+    @Override
+    public String name() {
+        return node.id().name();
+    }
+
+    @Override
+    public long nanoTime() {
+        return nanoTimeOrigin + node.clock().counted();
+    }
+
+    @Override
+    public long epochNanos() {
+        return process.startDate().epochNanos() + node.clock().read();
+    }
+
+    @Override
+    public long random() {
+        return random.nextLong();
+    }
+
+    @Override
+    public void schedule(long nanos, Runnable step) {
+        wakeups.schedule(nanos, () -> post(step));
+    }
+
+    @Override
+    public Runnable after(long nanos, Runnable action) {
+        return node.clock().timer(nanos, Turn.TIMER.ofNobody(), () -> post(action))::cancel;
+    }
+
+    @Override
+    public Runnable bind(Runnable work) {
+        return Simulation.current("a program").bound(work);
+    }
+
+    @Override
+    public Sockets sockets() {
+        return process.sockets();
+    }
+
+    @Override
+    public Disk disk() {
+        return process.disk();
+    }
+
+    @Override
+    public void print(byte[] text, boolean isError) {
+        process.printed().add(text, isError);
+    }
+
+    @Override
+    public boolean tracesCalls() {
+        return process.tracesCalls();
+    }
+
+    @Override
+    public void returned(TracedCall call) {
+        Kronos.observe(
+                new SystemCallReturned(
+                        call.thread(), call.name(), call.arguments(), call.result()));
+    }
+
+    @Override
+    public void idle() {
+        process.idle();
+    }
+
+    @Override
+    public void unsupported(String reason) {
+        Kronos.observe(new UnsupportedFeature(reason, false));
+    }
+
+    @Override
+    public void abort(String why) {
+        throw new UnsupportedInSimulation(why);
+    }
+
+    @Override
+    public void exited(int code) {
+        process.exited(code);
+    }
+}

@@ -1,0 +1,139 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.Sockets;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.NonEvent;
+import io.faultline.model.World;
+import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.model.runtime.disk.HostDisks;
+import io.faultline.model.runtime.net.ResolverFiles;
+import io.faultline.supervisor.Supervisor;
+import io.faultline.supervisor.file.HostFiles;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Optional;
+
+/// The events of a [NativeSpec].
+@Entity
+class NativeProcess extends HostedProcess {
+    private final NativeSpec spec;
+    private final HostDisks disks;
+    private final Path root;
+
+    /// The real directory of `/dev/shm`, which is empty at each start.
+    private final Path memory;
+
+    private HostFiles files;
+    private Supervisor supervisor;
+    private Optional<SocketFilter> filter = Optional.empty();
+    private boolean tracesCalls;
+
+    NativeProcess(String name, World world, NativeSpec spec) {
+        super(
+                name,
+                world,
+                new Lifetime(
+                        spec.node(),
+                        Optional.of(spec.folder()),
+                        spec.fileSystem(),
+                        spec.starts(),
+                        spec.restartAfter()));
+        this.spec = spec;
+        disks = HostDisks.of(world);
+        root = Path.of(FileTree.canonical(spec.folder().toString()));
+        memory = root.resolveSibling("." + root.getFileName()).resolve("shm");
+        spec.startDate().ifPresent(startDate()::set);
+    }
+
+    @Override
+    void launch(int start) {
+        if (files == null) {
+            files = new HostFiles(root, memory, spec.launch().template());
+            disks.completeBeforeCopy(spec.node().name(), files::copyAll);
+        }
+        FileTree.empty(memory);
+        var platform = new NativePlatform(this, spec.stepTime());
+        filter =
+                spec.launch()
+                        .filter()
+                        .map(it ->
+                                it.open(
+                                        network(),
+                                        start == 1,
+                                        action -> platform.after(0, action)));
+        var defaults = new HashMap<>(ResolverFiles.generate(network(), root));
+        defaults.putAll(spec.launch().defaults());
+        supervisor =
+                new Supervisor(
+                        platform,
+                        start == 1 ? spec.launch().first() : spec.launch().again(),
+                        files,
+                        defaults);
+    }
+
+    Sockets sockets() {
+        return filter.isPresent() ? filter.get() : network();
+    }
+
+    void idle() {
+        filter.ifPresent(SocketFilter::idle);
+    }
+
+    void traceCalls() {
+        tracesCalls = true;
+    }
+
+    boolean tracesCalls() {
+        return tracesCalls;
+    }
+
+    @Override
+    void terminate() {
+        supervisor.signal(spec.launch().stopSignal());
+    }
+
+    @Override
+    void exited(int code) {
+        kill();
+        super.exited(code);
+    }
+
+    @Override
+    void kill() {
+        if (supervisor != null) {
+            supervisor.kill();
+        }
+        filter.ifPresent(SocketFilter::close);
+        filter = Optional.empty();
+    }
+
+    void discard() {
+        if (supervisor != null) {
+            supervisor.discard();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public boolean isAtRest() {
+        return supervisor == null || supervisor.isOver();
+    }
+
+    @Override
+    @NonEvent
+    public void clockChanged() {
+        if (supervisor != null) {
+            supervisor.clockChanged();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void nodeWiped() {
+        super.nodeWiped();
+        if (files != null) {
+            files.applyTemplate();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.faultline.model.runtime;
+
+import io.faultline.model.Guest;
+import io.faultline.model.OwnActor;
+import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.disk.FileSystemModel;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A Linux program on a node, which runs under the [Supervisor].
+///
+/// @param folder the real directory that is the host's root
+/// @param starts as in [ProcessSpec], like `restartAfter`, `stepTime` and `fileSystem`
+/// @param startDate what all clocks show when the run begins, unless it is the default
+public record NativeSpec(
+        NodeId node,
+        NativeLaunch launch,
+        Path folder,
+        Duration starts,
+        Optional<Duration> restartAfter,
+        Duration stepTime,
+        FileSystemModel fileSystem,
+        Optional<Instant> startDate)
+        implements OwnActor {
+    /// One that starts with the run, and is not restarted if it exits.
+    public NativeSpec(NodeId node, NativeLaunch launch, Path folder) {
+        this(
+                node,
+                launch,
+                folder,
+                Duration.ZERO,
+                Optional.empty(),
+                Duration.ZERO,
+                FileSystemModel.LINUX,
+                Optional.empty());
+    }
+
+    @Override
+    public Guest settle(String name, World world) {
+        return new NativeProcess(name, world, this);
+    }
+
+    /// Adds every system call of the native programs to the trace.
+    public static void traceCalls(World world) {
+        processes(world).forEach(NativeProcess::traceCalls);
+    }
+
+    /// Ends the real processes of a run that is over.
+    public static void discardProcesses(World world) {
+        processes(world).forEach(NativeProcess::discard);
+    }
+
+    private static Stream<NativeProcess> processes(World world) {
+        return world.nodes().stream().flatMap(node -> node.residents(NativeProcess.class));
+    }
+}

@@ -1,0 +1,20 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.Sockets;
+
+import java.util.function.Consumer;
+
+/// Stands between one start of a native program and its host's network.
+public interface SocketFilter extends Sockets {
+    @FunctionalInterface
+    interface Factory {
+        /// @param later runs its argument in a later event of the host
+        SocketFilter open(Sockets network, boolean isFirstStart, Consumer<Runnable> later);
+    }
+
+    /// No thread of the program can run until a message arrives or a timer expires.
+    void idle();
+
+    /// The program has ended.
+    void close();
+}

@@ -1,0 +1,27 @@
+package io.faultline.model.runtime;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.model.Turn;
+import io.faultline.model.cluster.Node;
+
+/// Decides when a runnable thread of a program runs. The random delay varies the interleaving.
+///
+/// @param stepTime the processor time of each step, in nanoseconds
+/// @param isSlowed whether a slow node delays the steps
+record ThreadWakeups(Node host, RandomStream order, long stepTime, boolean isSlowed) {
+    /// The shortest delay in nanoseconds, and how much longer it can be.
+    private static final long WAKING = 500;
+
+    private static final int LATE = 5_000;
+
+    /// @param post posts the event of the step
+    void schedule(long nanos, Runnable post) {
+        long late = nanos + WAKING + (order.nextLong() >>> 1) % LATE;
+        if (stepTime > 0 || isSlowed && host.laboursOverMessages()) {
+            host.enqueue(late + stepTime, Turn.DELIVERY.ofNobody(), post);
+        } else {
+            Kronos.after(late, Turn.DELIVERY.ofNobody(), post);
+        }
+    }
+}
