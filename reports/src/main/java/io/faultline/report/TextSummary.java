@@ -18,6 +18,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -63,6 +64,9 @@ public record TextSummary(boolean colour) {
                         + "  "
                         + result.scenario()
                         + reason(result, failures));
+        result.verdict().notes().stream()
+                .filter(TextSummary::isFallback)
+                .forEach(note -> lines.add(line(note)));
         lines.add("");
         int heading = lines.size();
         int room = MAX_LINES - heading;
@@ -70,9 +74,9 @@ public record TextSummary(boolean colour) {
         result.programs().flatMap(ProgramRun::impact).ifPresent(table -> impact(table, lines));
         int most = MAX_LINES + (result.impact().isPresent() ? 0 : lines.size() - heading);
         var below = new ArrayList<String>();
-        result.verdict()
-                .notes()
-                .forEach(note -> below.add("  note  " + note.topic() + ": " + note.text()));
+        result.verdict().notes().stream()
+                .filter(note -> !isFallback(note))
+                .forEach(note -> below.add(line(note)));
         found(result, below);
         var stacks = ThreadFailure.text(failures);
         below.addAll(stacks);
@@ -87,6 +91,14 @@ public record TextSummary(boolean colour) {
         }
         lines.addAll(below);
         return lines;
+    }
+
+    private static boolean isFallback(Note note) {
+        return note.topic().equals(Note.FALLBACK);
+    }
+
+    private static String line(Note note) {
+        return "  note  " + note.topic() + ": " + note.text();
     }
 
     /// What is grave, whether or not the scenario asks for it; else why the run did not hold, or

@@ -63,6 +63,9 @@ public final class FileText {
                 program.get("files").orElse(null) instanceof Mapping own
                         ? program.with("files", changed(own, "folder", places))
                         : changed(program, "files", places);
+        if (files.get("server").orElse(null) instanceof Mapping server) {
+            files = files.with("server", changed(changed(server, "path", places), "init", places));
+        }
         if (files.get("versions").orElse(null) instanceof Mapping versions) {
             var changed = versions;
             for (var entry : versions.entries()) {

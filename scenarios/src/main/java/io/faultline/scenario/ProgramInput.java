@@ -5,6 +5,8 @@ import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramFiles;
 import io.faultline.scenario.program.ProgramLaunch;
+import io.faultline.scenario.program.ServerChoice;
+import io.faultline.scenario.service.ServerSettings;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -34,12 +36,27 @@ public record ProgramInput(String role, Path place) {
 
     private static Stream<ProgramInput> ofProgram(ProgramCode code, ProgramLaunch launch) {
         return Stream.of(
-                        code.allVersions().flatMap(ProgramInput::ofVersion),
+                        ServerChoice.real(code.settings())
+                                .map(it -> ofServer(code, it))
+                                .orElseGet(
+                                        () -> code.allVersions().flatMap(ProgramInput::ofVersion)),
                         code.settings().files().flatMap(ProgramFiles::folder).stream()
                                 .map(Path::of)
                                 .map(it -> new ProgramInput("files of " + code.name(), it)),
                         launch.agentFiles().map(it -> new ProgramInput("classes", it)))
                 .flatMap(inputs -> inputs);
+    }
+
+    private static Stream<ProgramInput> ofServer(ProgramCode code, ServerChoice.Real server) {
+        return Stream.concat(
+                        Stream.of(server.installation().executable()),
+                        code
+                                .settings()
+                                .server()
+                                .flatMap(ServerSettings::init)
+                                .map(Path::of)
+                                .stream())
+                .map(file -> new ProgramInput("server of " + code.name(), file));
     }
 
     private static Stream<ProgramInput> ofVersion(ProgramCode code) {

@@ -148,7 +148,12 @@ public record Programs(
 
     /// Whether a host runs a program that is started again after it exits.
     public boolean restarts(String host) {
-        return programOn(host).flatMap(name -> whole(name).restartAfter()).isPresent();
+        return programOn(host)
+                .map(this::whole)
+                .filter(it ->
+                        it.restartAfter().isPresent()
+                                || it.service().flatMap(ServiceKind::nativeServer).isPresent())
+                .isPresent();
     }
 
     /// How a program is launched.

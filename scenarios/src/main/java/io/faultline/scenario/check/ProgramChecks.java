@@ -76,7 +76,7 @@ final class ProgramChecks extends Checks {
         var missing = code.missingLibraries();
         var keys =
                 missing.isPresent()
-                        ? List.of("libraries", "service")
+                        ? List.of("libraries", "server", "service")
                         : List.of("main", "project", "libraries", "classPath");
         keys.stream()
                 .flatMap(key -> bindings.at(path + "." + key, Object.class).stream())

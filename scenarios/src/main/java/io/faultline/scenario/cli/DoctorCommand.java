@@ -1,6 +1,9 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.kernel.Simulation;
+import io.faultline.scenario.program.ServerFinder;
+import io.faultline.scenario.service.ServiceKind;
+import io.faultline.supervisor.Supervisor;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,7 +18,9 @@ import java.util.stream.Collectors;
 /// `faultline doctor`: says what this installation runs on, and what would make it faster.
 @Command(
         name = "doctor",
-        description = "Prints the Java installation in use, and how to make Faultline faster.",
+        description =
+                "Prints the Java installation and the servers in use, and how to make Faultline"
+                        + " faster.",
         mixinStandardHelpOptions = true)
 final class DoctorCommand implements Callable<Integer> {
 
@@ -37,6 +42,21 @@ final class DoctorCommand implements Callable<Integer> {
                                 .map(GarbageCollectorMXBean::getName)
                                 .collect(Collectors.joining(", ")));
         out.println("suspension   " + new Simulation(0).suspensionMechanism().sentence());
+        out.println(
+                "supervisor   "
+                        + Supervisor.obstacle()
+                                .map(why -> "unavailable: " + why)
+                                .orElse(
+                                        "available: ptrace and seccomp work, and address"
+                                                + " randomisation can be switched off"));
+        for (var service : ServiceKind.values()) {
+            service.nativeServer()
+                    .ifPresent(server ->
+                            out.printf(
+                                    "%-13s%s%n",
+                                    service.name().toLowerCase(Locale.ROOT),
+                                    ServerFinder.describe(server.origin())));
+        }
         return Exit.OK;
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.scenario.execution;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.Changed;
 import io.faultline.model.runtime.patch.PatchedJdk;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.scenario.Run;
@@ -10,6 +11,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.CacheEntry;
+import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.Job;
@@ -63,8 +65,19 @@ final class ForkedRunner implements Runner {
     @Override
     public DeterminismCheck checkDeterminism(Scenario scenario, String replay) {
         var drawn = scenario.drawn();
-        return DeterminismCheck.ofOutputs(
-                agenda -> run(drawn, new Run.Options(replay, "").on(agenda)));
+        var options = new Run.Options(replay, "");
+        var check = DeterminismCheck.ofOutputs(agenda -> run(drawn, options.on(agenda)));
+        var programs = scenario.programs().orElseThrow();
+        if (check.isSame()
+                || programs.hosts().stream()
+                        .map(programs::whole)
+                        .allMatch(it -> ServerChoice.real(it).isEmpty())) {
+            return check;
+        }
+        var traced =
+                DeterminismCheck.ofOutputs(agenda ->
+                        run(RunJob.of(drawn, options.on(agenda)).tracingCalls(), options));
+        return Changed.in(check, "observation", traced.observation().or(check::observation));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
+import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.model.runtime.disk.HostDisks;
@@ -37,16 +38,22 @@ public final class InProcessRunner implements Runner {
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
-        return run(scenario, options, Stops.none());
+        return run(scenario, options, Stops.none(), false);
     }
 
-    SimulationOutput run(Scenario scenario, Run.Options options, Stops stops) {
+    /// @param tracesCalls whether the trace has every system call of native programs
+    SimulationOutput run(Scenario scenario, Run.Options options, Stops stops, boolean tracesCalls) {
         var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
         if (scenario.programs().isEmpty()) {
             return run(scenario, options, ready, stops);
         }
+        if (tracesCalls) {
+            NativeSpec.traceCalls(ready.world);
+        }
         try (var memory = new ProgramMemory(ready.simulation)) {
             return memory.checked(run(scenario, options, ready, stops));
+        } finally {
+            NativeSpec.discardProcesses(ready.world);
         }
     }
 

@@ -5,6 +5,7 @@ import io.faultline.jdk.Platform;
 import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.Executable;
+import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.Phases;
@@ -26,6 +27,9 @@ import java.util.Optional;
 record ProgramProcesses(
         Programs programs, Phases phases, long seed, ProgramDirectories directories) {
 
+    /// Servers exit on some disk errors, and rely on their service manager to restart them.
+    private static final Duration SERVER_RESTART = Duration.ofSeconds(1);
+
     /// Creates the root directory of each process.
     List<Part> parts() {
         var beginning =
@@ -35,7 +39,39 @@ record ProgramProcesses(
         var load =
                 programs.load(phases, seed)
                         .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
-        return programs.hosts().stream().map(host -> part(host, load)).toList();
+        return programs.hosts().stream()
+                .map(host -> server(host).orElseGet(() -> part(host, load)))
+                .toList();
+    }
+
+    private Optional<Part> server(String host) {
+        var settings = programs.whole(host);
+        return ServiceProgram.nativeLaunch(host, replicas(host), settings)
+                .map(launch ->
+                        new NativeSpec(
+                                        new NodeId(host),
+                                        launch,
+                                        directories.make(host, settings.files()),
+                                        starts(settings),
+                                        restartAfter(host),
+                                        programs.stepTime(),
+                                        programs.fileSystem().orElse(FileSystemModel.LINUX),
+                                        programs.startDate().map(StartDateSetting::instant))
+                                .named(host));
+    }
+
+    private Duration starts(ProgramSettings settings) {
+        return settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO);
+    }
+
+    private Optional<Duration> restartAfter(String host) {
+        return programs.whole(host)
+                .restartAfter()
+                .or(() -> Optional.of(SERVER_RESTART).filter(_ -> programs.restarts(host)));
+    }
+
+    private List<String> replicas(String host) {
+        return programs.hosts(programs.programOn(host).orElseThrow());
     }
 
     private Part part(String host, Optional<String> load) {
@@ -56,8 +92,8 @@ record ProgramProcesses(
                         properties,
                         programs.launch(host, settings).environment(),
                         Optional.of(directories.make(host, settings.files())),
-                        settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO),
-                        settings.restartAfter(),
+                        starts(settings),
+                        restartAfter(host),
                         isSubstitute(code) ? 0 : programs.preemptEvery().orElse(0),
                         programs.stepTime(),
                         code.launch(),
@@ -70,8 +106,10 @@ record ProgramProcesses(
 
     private ProgramSettings settings(String host) {
         var settings = programs.whole(host);
-        var hosts = programs.hosts(programs.programOn(host).orElseThrow());
-        return settings.service().isPresent() ? ServiceProgram.on(host, hosts, settings) : settings;
+
+        return settings.service().isPresent()
+                ? ServiceProgram.on(host, replicas(host), settings)
+                : settings;
     }
 
     private Executable executable(String host, ProgramSettings settings) {

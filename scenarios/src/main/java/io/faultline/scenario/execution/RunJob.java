@@ -29,9 +29,15 @@ import java.util.function.Consumer;
 ///
 /// @param scenario what runs, with its faults drawn, as [ScenarioWriter] writes it
 /// @param places where classes are that it names and that are no part of this program
-/// @param alteration as in [Run.Options], like the others
+/// @param alteration as in [Run.Options], like `replay` and `agenda`
+/// @param tracesCalls whether the trace has every system call of native programs
 record RunJob(
-        String scenario, List<String> places, Alteration alteration, String replay, Agenda agenda)
+        String scenario,
+        List<String> places,
+        Alteration alteration,
+        String replay,
+        Agenda agenda,
+        boolean tracesCalls)
         implements Job<SimulationOutput> {
 
     static RunJob of(Scenario scenario, Run.Options options) {
@@ -45,7 +51,8 @@ record RunJob(
                 OwnCode.places(),
                 options.alteration(),
                 options.replay(),
-                options.agenda());
+                options.agenda(),
+                false);
     }
 
     @Override
@@ -56,6 +63,11 @@ record RunJob(
     @Override
     public boolean hasSpentJvm() {
         return NativeCodeObserver.isJvmSpent();
+    }
+
+    /// The same run with every system call of native programs in its trace.
+    RunJob tracingCalls() {
+        return new RunJob(scenario, places, alteration, replay, agenda, true);
     }
 
     /// The same run up to and including a time.
@@ -93,6 +105,7 @@ record RunJob(
                                 .altered(alteration)
                                 .on(agenda)
                                 .watchedBy(watcher::accept),
-                        stops);
+                        stops,
+                        tracesCalls);
     }
 }

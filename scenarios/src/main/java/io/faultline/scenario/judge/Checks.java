@@ -49,7 +49,8 @@ public final class Checks {
     }
 
     private static List<Note> notes(FinishedRun run) {
-        var notes = new ArrayList<>(SubstituteChecks.notes(run.trace()));
+        var notes = new ArrayList<>(SubstituteChecks.notes(run.trace(), run.scenario().programs()));
+        run.scenario().programs().ifPresent(it -> notes.addAll(ServerNotes.of(it, run.trace())));
         NativeCodeNote.of(run.trace()).ifPresent(notes::add);
         run.scenario()
                 .programs()

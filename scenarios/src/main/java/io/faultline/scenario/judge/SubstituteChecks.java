@@ -7,6 +7,7 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
+import io.faultline.scenario.Programs;
 import io.faultline.substitute.Substitute;
 
 import java.util.Collection;
@@ -31,9 +32,16 @@ public final class SubstituteChecks {
                 .toList();
     }
 
-    static List<Note> notes(Trace trace) {
+    static List<Note> notes(Trace trace, Optional<Programs> programs) {
         return uses(trace).stream()
-                .map(it -> new Note("substitute", it.substitute.notice(it.host)))
+                .map(it ->
+                        programs.flatMap(all -> ServerNotes.obstacle(all, it.host))
+                                .map(why ->
+                                        new Note(
+                                                Note.FALLBACK,
+                                                it.substitute.notice(it.host) + ": " + why))
+                                .orElseGet(() ->
+                                        new Note("substitute", it.substitute.notice(it.host))))
                 .toList();
     }
 

@@ -31,7 +31,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
 
     private static ProgramSettings prepare(ProgramCode code) {
         if (code.settings().service().isPresent()) {
-            return code.settings();
+            return ServiceProgram.withChosenServer(code.settings());
         }
         var versions = new LinkedHashMap<String, ProgramVersion>();
         for (var version : code.settings().versionNames()) {

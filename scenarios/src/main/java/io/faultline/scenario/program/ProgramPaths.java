@@ -60,7 +60,13 @@ public record ProgramPaths(Inputs inputs) {
                 found =
                         found.with(
                                 entry.name(),
-                                changed(changed(own, FILES, this::files), MAIN, this::main));
+                                changed(
+                                        changed(
+                                                changed(own, "server", this::server),
+                                                FILES,
+                                                this::files),
+                                        MAIN,
+                                        this::main));
                 names.addAll(hosts(entry.key(), program));
             }
         }
@@ -134,8 +140,19 @@ public record ProgramPaths(Inputs inputs) {
 
     /// A class, or the file with its source.
     private Yaml main(Yaml given) {
-        if (!(given instanceof Scalar(var place, var text, var type))
-                || !text.endsWith(SourceFile.SUFFIX)) {
+        return given instanceof Scalar scalar && scalar.text().endsWith(SourceFile.SUFFIX)
+                ? file(given)
+                : given;
+    }
+
+    private Yaml server(Yaml given) {
+        return given instanceof Mapping server
+                ? changed(changed(server, "path", this::file), "init", this::file)
+                : given;
+    }
+
+    private Yaml file(Yaml given) {
+        if (!(given instanceof Scalar(var place, var text, var type))) {
             return given;
         }
         var file = ClassPath.inFull(Path.of(text), folder(place));

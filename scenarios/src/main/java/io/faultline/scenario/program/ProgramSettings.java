@@ -3,6 +3,7 @@ package io.faultline.scenario.program;
 import io.faultline.model.Changed;
 import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.time.Duration;
@@ -32,6 +33,10 @@ public record ProgramSettings(
         @Setting("a backing service to run instead of your own code; default: none")
                 Optional<ServiceKind> service,
         @Setting(
+                        "the build and the initial data of the services postgres, redis, mariadb,"
+                                + " mongodb and etcd; default: the installed server, without data")
+                Optional<ServerSettings> server,
+        @Setting(
                         "the number of hosts that run the program, named NAME1, NAME2 and so on;"
                                 + " NAME stands for all of them in a list of nodes; not inherited"
                                 + " through like; default: one host named NAME")
@@ -40,8 +45,8 @@ public record ProgramSettings(
         @Setting("the initial contents of the program's private working directory; default: empty")
                 Optional<ProgramFiles> files,
         @Setting(
-                        "system properties, in addition to the JVM's standard ones; for the"
-                                + " services kafka and zookeeper, also server settings")
+                        "system properties, in addition to the JVM's standard ones; for a service,"
+                                + " the settings of its server")
                 Map<String, Literal> properties,
         @Setting("environment variables; the program sees no others")
                 Map<String, Literal> environment,
@@ -61,7 +66,7 @@ public record ProgramSettings(
                 Optional<Duration> starts,
         @Setting(
                         "the delay before the program is restarted after it exits by itself;"
-                                + " default: no restart")
+                            + " default: no restart, but 1s for a service that is a native server")
                 Optional<Duration> restartAfter,
         @Setting(
                         "whether to enable the program's assert statements; default:"
@@ -110,6 +115,11 @@ public record ProgramSettings(
                                 + " versions; remove them, or remove service");
             }
             service.get().checkReplicas(replicas.orElse(1));
+            server.ifPresent(service.get()::check);
+        } else if (server.isPresent() && like.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'server' applies only to a service; remove it, or add one, as in service:"
+                            + " postgres");
         }
         if (main.isEmpty() && like.isEmpty() && service.isEmpty()) {
             throw new IllegalArgumentException(
@@ -133,6 +143,7 @@ public record ProgramSettings(
         return new ProgramSettings(
                 Optional.empty(),
                 Optional.of(main),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -195,6 +206,7 @@ public record ProgramSettings(
                 main.or(other::main),
                 hasOwnCode() ? project : other.project,
                 service.or(other::service),
+                server.or(other::server),
                 replicas,
                 arguments.isEmpty() ? other.arguments : arguments,
                 files.map(own -> other.files.map(own::besides).orElse(own)).or(other::files),

@@ -1,8 +1,11 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.Changed;
+import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.ServerSettings;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +41,55 @@ public final class ServiceProgram {
                         Optional.of(literals(launch.files()))
                                 .filter(texts -> !texts.isEmpty())
                                 .map(texts -> new ProgramFiles(Optional.empty(), texts)));
-        return Changed.in(settings, "service", Optional.empty(), "main", own.main()).besides(own);
+        return Changed.in(
+                        settings,
+                        "service",
+                        Optional.empty(),
+                        "server",
+                        Optional.empty(),
+                        "main",
+                        own.main())
+                .besides(own);
+    }
+
+    /// How one host of a service starts, if it runs a real native server.
+    public static Optional<NativeLaunch> nativeLaunch(
+            String host, List<String> hosts, ProgramSettings settings) {
+        return ServerChoice.real(settings)
+                .map(real -> {
+                    var request = ServerRequest.of(settings);
+                    var environment = new HashMap<String, String>();
+                    settings.environment()
+                            .forEach((name, value) -> environment.put(name, value.text()));
+                    return request.server()
+                            .launch(
+                                    real.installation(),
+                                    request.service().port(),
+                                    request.server()
+                                            .settings(
+                                                    real.installation(),
+                                                    host,
+                                                    hosts,
+                                                    request.overrides()),
+                                    environment,
+                                    real.template());
+                });
+    }
+
+    /// The settings with this JVM's choice of a server, so that a worker makes the same one.
+    static ProgramSettings withChosenServer(ProgramSettings settings) {
+        var given = settings.server().orElse(ServerSettings.DEFAULT);
+        return ServerChoice.of(settings)
+                .map(choice ->
+                        choice instanceof ServerChoice.Real real
+                                ? Changed.in(
+                                        given,
+                                        "path",
+                                        Optional.of(real.installation().executable().toString()))
+                                : Changed.in(
+                                        given, "substitute", ServerSettings.SubstituteUse.ALWAYS))
+                .map(chosen -> Changed.in(settings, "server", Optional.of(chosen)))
+                .orElse(settings);
     }
 
     private static Map<String, Literal> literals(Map<String, String> texts) {

@@ -32,7 +32,9 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
     /// The class path that the scenario specifies for a program, with its libraries.
     Optional<String> specified(ProgramSettings program) {
         if (program.service().isPresent()) {
-            return program.service().map(ServiceClassPath::of);
+            return ServerChoice.real(program).isPresent()
+                    ? Optional.empty()
+                    : program.service().map(ServiceClassPath::of);
         }
         return joined(
                 program.project()

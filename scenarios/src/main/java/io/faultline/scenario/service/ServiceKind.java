@@ -13,14 +13,20 @@ import java.util.Properties;
 
 /// A backing service that runs on simulated hosts.
 public enum ServiceKind {
-    /// A substitute for PostgreSQL, built on H2.
+    /// PostgreSQL; its substitute is built on H2.
     POSTGRES(5432),
-    /// A substitute for Redis, built on jedis-mock.
+    /// Redis or Valkey; its substitute is built on jedis-mock.
     REDIS(6379),
     /// Apache Kafka in KRaft mode; every broker is also a controller.
     KAFKA(9092),
     /// Apache ZooKeeper.
-    ZOOKEEPER(2181);
+    ZOOKEEPER(2181),
+    /// MariaDB.
+    MARIADB(3306),
+    /// A standalone MongoDB server.
+    MONGODB(27_017),
+    /// etcd.
+    ETCD(2379);
 
     private final int port;
 
@@ -33,8 +39,26 @@ public enum ServiceKind {
         return port;
     }
 
-    /// Whether the server is Faultline's own instead of the real one.
-    public boolean isSubstitute() {
+    /// The real server, if it is a Linux program instead of a Java one.
+    public Optional<NativeServer> nativeServer() {
+        return Optional.ofNullable(
+                switch (this) {
+                    case POSTGRES -> new PostgresLaunch();
+                    case REDIS -> new RedisLaunch();
+                    case MARIADB -> new MariaDbLaunch();
+                    case MONGODB -> new MongoDbLaunch();
+                    case ETCD -> new EtcdLaunch();
+                    case KAFKA, ZOOKEEPER -> null;
+                });
+    }
+
+    /// A package of conda-forge with its default version.
+    public static String condaSpecification(String name) {
+        return name + "=" + version(name);
+    }
+
+    /// Whether a Java program of Faultline's can take the place of the native server.
+    public boolean hasSubstitute() {
         return this == POSTGRES || this == REDIS;
     }
 
@@ -43,7 +67,7 @@ public enum ServiceKind {
         return switch (this) {
             case POSTGRES, REDIS -> Optional.of("io.faultline.substitute");
             case KAFKA -> Optional.of(KafkaStarter.class.getPackageName());
-            case ZOOKEEPER -> Optional.empty();
+            case ZOOKEEPER, MARIADB, MONGODB, ETCD -> Optional.empty();
         };
     }
 
@@ -51,6 +75,7 @@ public enum ServiceKind {
     public List<String> libraries() {
         var logger = "org.slf4j:slf4j-simple:" + version("slf4j");
         return switch (this) {
+            case MARIADB, MONGODB, ETCD -> List.of();
             case POSTGRES -> List.of(library("com.h2database", "h2"));
             case REDIS -> List.of(logger, library("com.github.fppt", "jedis-mock"));
             case KAFKA -> List.of(logger, "org.apache.kafka:kafka_2.13:" + version("kafka"));
@@ -70,13 +95,15 @@ public enum ServiceKind {
 
     /// @throws IllegalArgumentException if the service cannot run on this number of hosts
     public void checkReplicas(int replicas) {
-        if (isSubstitute() && replicas != 1) {
+        if (nativeServer().isPresent() && this != ETCD && replicas != 1) {
             throw new IllegalArgumentException(
-                    "replicas of %s must be 1, because its substitute does not replicate; got %s"
+                    "replicas of %s must be 1, because Faultline does not set up its replication; got %s"
                             .formatted(name().toLowerCase(Locale.ROOT), replicas));
         }
     }
 
+    /// How the service starts as a Java program.
+    ///
     /// @param host the name of the host to start
     /// @param hosts all hosts of the service, in the order of their replica numbers
     /// @param overrides settings for the configuration file of Kafka or ZooKeeper
@@ -86,9 +113,29 @@ public enum ServiceKind {
             case POSTGRES -> substitute("postgres.PostgresServer", Map.of());
             case REDIS ->
                     substitute("redis.RedisSubstitute", Map.of(ServiceLaunch.LOG_LEVEL, "off"));
+            case MARIADB, MONGODB, ETCD ->
+                    throw new IllegalStateException(this + " is no Java program");
             case KAFKA -> KafkaLaunch.of(host, hosts, port, overrides);
             case ZOOKEEPER -> ZooKeeperLaunch.of(host, hosts, port, overrides);
         };
+    }
+
+    /// @throws IllegalArgumentException if a setting does not apply to this service
+    public void check(ServerSettings settings) {
+        var name = name().toLowerCase(Locale.ROOT);
+        if (nativeServer().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'server' applies to postgres, redis, mariadb, mongodb and etcd; remove it from"
+                            + " "
+                            + name);
+        }
+        if (settings.init().isPresent() && this != POSTGRES && this != MARIADB) {
+            throw new IllegalArgumentException(
+                    "'init' applies to postgres and mariadb; remove it from " + name);
+        }
+        if (settings.substitute() == ServerSettings.SubstituteUse.ALWAYS && !hasSubstitute()) {
+            throw new IllegalArgumentException(name + " has no substitute; remove 'substitute'");
+        }
     }
 
     private ServiceLaunch substitute(String main, Map<String, String> properties) {

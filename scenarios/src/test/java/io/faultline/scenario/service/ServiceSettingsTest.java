@@ -56,13 +56,14 @@ class ServiceSettingsTest {
     }
 
     private static Map<String, String> settings(ServiceKind service) throws IOException {
-        var hosts = service.isSubstitute() ? List.of("s") : List.of("s1", "s2", "s3");
+        var hosts = service.hasSubstitute() ? List.of("s") : List.of("s1", "s2", "s3");
         var launch = service.launch(hosts.getFirst(), hosts, Map.of());
         var settings = new TreeMap<>(launch.properties());
         settings.putAll(
                 switch (service) {
                     case KAFKA, ZOOKEEPER ->
                             parse(launch.files().get(launch.arguments().getFirst()));
+                    case MARIADB, MONGODB, ETCD -> Map.of();
                     case REDIS -> Map.of("dir", launch.arguments().getLast());
                     case POSTGRES -> Map.of("data_directory", launch.arguments().getLast());
                 });

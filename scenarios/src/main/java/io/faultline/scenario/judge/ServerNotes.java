@@ -1,0 +1,55 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.report.verdict.Note;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.program.ServerChoice;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// Says which build of each native server has run, and what it was refused.
+final class ServerNotes {
+    private ServerNotes() {}
+
+    static List<Note> of(Programs programs, Trace trace) {
+        var notes = new ArrayList<Note>();
+        for (var name : programs.programs().keySet()) {
+            ServerChoice.real(programs.whole(name))
+                    .ifPresent(real ->
+                            notes.add(
+                                    new Note(
+                                            "server",
+                                            "%s is %s (SHA-256 %s)"
+                                                    .formatted(
+                                                            name,
+                                                            real.installation(),
+                                                            real.sha256()))));
+        }
+        var refusals = new LinkedHashSet<String>();
+        for (var entry : trace.only(UnsupportedFeature.class)) {
+            if (programs.programOn(entry.actor())
+                    .map(programs::whole)
+                    .flatMap(ServerChoice::real)
+                    .isPresent()) {
+                refusals.add(entry.actor() + " " + ((UnsupportedFeature) entry.what()).reason());
+            }
+        }
+        refusals.forEach(refusal -> notes.add(new Note("system calls", refusal)));
+        return notes;
+    }
+
+    /// Why a host runs a substitute instead of the real server, and the remedy.
+    static Optional<String> obstacle(Programs programs, String host) {
+        return programs.programOn(host)
+                .map(programs::whole)
+                .flatMap(ServerChoice::of)
+                .flatMap(it ->
+                        it instanceof ServerChoice.Substituted substituted
+                                ? substituted.obstacle()
+                                : Optional.empty());
+    }
+}

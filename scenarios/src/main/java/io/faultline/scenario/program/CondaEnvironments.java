@@ -1,0 +1,107 @@
+package io.faultline.scenario.program;
+
+import io.faultline.report.text.Printable;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Environments in the cache that each hold one package from conda-forge. The user's own
+/// `micromamba`, `mamba` or `conda` creates them, so its mirrors and proxies apply.
+record CondaEnvironments(BuildEnvironment environment, Consumer<String> progress) {
+    private static final String COMPLETE = ".faultline-complete";
+    private static final int QUOTED_LINES = 5;
+
+    Optional<Path> tool() {
+        return Stream.of("micromamba", "mamba", "conda")
+                .flatMap(name -> environment.command(name).stream())
+                .findFirst();
+    }
+
+    private static Path directory(String specification) {
+        return UserCache.folder().resolve("conda").resolve(specification.replace('=', '-'));
+    }
+
+    /// @param specification such as `postgresql=17`
+    Optional<Path> existing(String specification) {
+        return Optional.of(directory(specification))
+                .filter(it -> Files.exists(it.resolve(COMPLETE)));
+    }
+
+    /// Empty if it does not exist, and there is no tool to create it.
+    ///
+    /// @throws IllegalArgumentException if the tool fails
+    Optional<Path> get(String specification) {
+        return existing(specification).or(() -> tool().map(tool -> create(tool, specification)));
+    }
+
+    private Path create(Path tool, String specification) {
+        var directory = directory(specification);
+        try (var lock =
+                FileChannel.open(
+                        Files.createDirectories(directory.getParent()).resolve("lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            lock.lock();
+            if (existing(specification).isEmpty()) {
+                CacheEntry.delete(directory);
+                install(tool, specification, directory);
+                Files.createFile(directory.resolve(COMPLETE));
+            }
+            return directory;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be installed in %s: %s"
+                            .formatted(specification, directory, e.getMessage()),
+                    e);
+        }
+    }
+
+    private void install(Path tool, String specification, Path directory) throws IOException {
+        progress.accept(
+                "installing %s from conda-forge with %s, in %s ..."
+                        .formatted(specification, tool.getFileName(), directory));
+        var process =
+                environment
+                        .process(
+                                List.of(
+                                        tool.toString(),
+                                        "create",
+                                        "--yes",
+                                        "--prefix",
+                                        directory.toString(),
+                                        "--override-channels",
+                                        "--channel",
+                                        "conda-forge",
+                                        specification),
+                                directory.getParent())
+                        .start();
+        process.getOutputStream().close();
+        var last = new ArrayDeque<String>();
+        try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+            output.lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty())
+                    .forEach(line -> {
+                        progress.accept("  " + Printable.of(line));
+                        last.add(line);
+                        if (last.size() > QUOTED_LINES) {
+                            last.remove();
+                        }
+                    });
+        }
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IllegalArgumentException(
+                    "%s cannot install %s from conda-forge; choose another server.version, or set server.path. It says: %s"
+                            .formatted(tool.getFileName(), specification, String.join(" ", last)));
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.service.Installation;
+import io.faultline.scenario.service.NativeServer;
+import io.faultline.supervisor.NativeCommand;
+import io.faultline.supervisor.file.FileTemplate;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The initial data directory of a server, in the cache. The server's own tools make it inside a
+/// simulation, so it has the same bytes whenever and by whomever it is made.
+record DataTemplate(ServerRequest request, Installation installation, Consumer<String> progress) {
+    private static final String HOST = "setup";
+    private static final String ROOT = "root";
+    private static final String HASH = "sha256";
+
+    /// Raise it when the supervisor changes what a set-up script writes.
+    private static final int REVISION = 1;
+
+    /// @throws IllegalArgumentException if the set-up or the user's script fails
+    ServerChoice.Real prepare() {
+        var overrides =
+                request.initScript().isPresent() ? request.overrides() : Map.<String, String>of();
+        var settings = request.server().settings(installation, HOST, List.of(HOST), overrides);
+        var setup =
+                request.server()
+                        .setupCommand(installation, settings, request.initScript().isPresent());
+        var file = installation.executable().toFile();
+        var key =
+                List.of(
+                        REVISION,
+                        file,
+                        file.length(),
+                        file.lastModified(),
+                        setup.map(NativeCommand::arguments),
+                        request.initScript());
+        try {
+            var entry = CacheEntry.of("server", key.toString()).get(to -> build(to, setup));
+            return new ServerChoice.Real(
+                    installation,
+                    Files.readString(entry.resolve(HASH)),
+                    FileTemplate.of(entry.resolve(ROOT)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void build(Path entry, Optional<NativeCommand> setup) throws IOException {
+        Files.writeString(entry.resolve(HASH), sha256());
+        var scratch = entry.resolve("scratch");
+        var root = scratch.resolve(HOST);
+        var data = Files.createDirectories(root.resolve(NativeServer.DATA.substring(1)));
+        if (setup.isPresent()) {
+            progress.accept(
+                    "initialising a data directory for " + installation + " (first use) ...");
+            if (request.initScript().isPresent()) {
+                Files.writeString(
+                        root.resolve(NativeServer.INIT_SCRIPT.substring(1)),
+                        request.initScript().get());
+            }
+            SetupRun.failure(setup.get(), root).ifPresent(this::fail);
+        }
+        Files.move(data, Files.createDirectory(entry.resolve(ROOT)).resolve(data.getFileName()));
+        CacheEntry.delete(scratch);
+    }
+
+    private void fail(String output) {
+        var script = request.settings().init();
+        throw new IllegalArgumentException(
+                "%s cannot %s: %s"
+                        .formatted(
+                                installation,
+                                script.map(it -> "run " + it)
+                                        .orElse("initialise its data directory"),
+                                script.map(it -> output.replace(NativeServer.INIT_SCRIPT, it))
+                                        .orElse(output)));
+    }
+
+    private String sha256() throws IOException {
+        try (var in =
+                new DigestInputStream(
+                        Files.newInputStream(installation.executable()),
+                        MessageDigest.getInstance("SHA-256"))) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+}

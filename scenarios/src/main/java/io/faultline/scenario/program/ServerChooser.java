@@ -1,0 +1,68 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.service.ServerSettings;
+import io.faultline.supervisor.Supervisor;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Chooses between the real server and the substitute, once for each request.
+final class ServerChooser {
+    private static final Map<ServerRequest, ServerChoice> CHOSEN =
+            new HashMap<>(); // never iterated
+
+    /// Whether this machine can run native programs at all.
+    private static final class Support {
+        private static final Optional<String> OBSTACLE = Supervisor.obstacle();
+    }
+
+    private ServerChooser() {}
+
+    static synchronized ServerChoice choose(ServerRequest request) {
+        return CHOSEN.computeIfAbsent(
+                request,
+                _ ->
+                        choose(
+                                request,
+                                new ServerFinder(BuildEnvironment.current(), ServerChooser::say),
+                                () -> Support.OBSTACLE,
+                                ServerChooser::say));
+    }
+
+    private static void say(String progress) {
+        System.err.println("faultline: " + progress);
+    }
+
+    /// @param support why this machine cannot run native programs
+    static ServerChoice choose(
+            ServerRequest request,
+            ServerFinder finder,
+            Supplier<Optional<String>> support,
+            Consumer<String> progress) {
+        if (request.settings().substitute() == ServerSettings.SubstituteUse.ALWAYS) {
+            return new ServerChoice.Substituted(Optional.empty());
+        }
+        var product = request.server().origin().product();
+        try {
+            var obstacle = support.get();
+            if (obstacle.isPresent()) {
+                throw new IllegalArgumentException(
+                        "the real " + product + " cannot run here: " + obstacle.get());
+            }
+            return new DataTemplate(
+                            request,
+                            finder.find(request.server().origin(), request.settings()),
+                            progress)
+                    .prepare();
+        } catch (IllegalArgumentException e) {
+            if (!request.allowsSubstitute()) {
+                throw e;
+            }
+            progress.accept("using the substitute for " + product + ", because " + e.getMessage());
+            return new ServerChoice.Substituted(Optional.of(e.getMessage()));
+        }
+    }
+}

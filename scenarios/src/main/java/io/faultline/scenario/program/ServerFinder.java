@@ -1,0 +1,178 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.Installation;
+import io.faultline.scenario.service.NativeServer;
+import io.faultline.scenario.service.ServerSettings;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the executable of a native server: at the scenario's path, else among the installed
+/// programs, else in a conda environment in the cache, which it creates if necessary.
+public final class ServerFinder {
+    private static final List<String> SYSTEM_DIRECTORIES = List.of("/usr/local/sbin", "/usr/sbin");
+    private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+");
+
+    private final BuildEnvironment environment;
+    private final CondaEnvironments conda;
+
+    ServerFinder(BuildEnvironment environment, Consumer<String> progress) {
+        this.environment = environment;
+        conda = new CondaEnvironments(environment, progress);
+    }
+
+    /// Describes what a service would run by default, without installing anything.
+    public static String describe(NativeServer.Origin origin) {
+        var finder = new ServerFinder(BuildEnvironment.current(), _ -> {});
+        return finder.installed(origin)
+                .findFirst()
+                .or(() ->
+                        origin.condaPackage()
+                                .flatMap(it ->
+                                        finder.conda.existing(ServiceKind.condaSpecification(it)))
+                                .flatMap(home -> finder.in(origin, home).findFirst()))
+                .map(it -> it + ", " + it.executable())
+                .orElseGet(() ->
+                        origin.condaPackage().isPresent() && finder.conda.tool().isPresent()
+                                ? "will be installed from conda-forge on first use"
+                                : "not installed; " + remedy(origin));
+    }
+
+    /// @throws IllegalArgumentException if there is none
+    Installation find(NativeServer.Origin origin, ServerSettings settings) {
+        var version = settings.version().map(Literal::text);
+        Predicate<Installation> fits = it -> version.map(it::is).orElse(true);
+        if (settings.path().isPresent()) {
+            var found = at(origin, Path.of(settings.path().get()));
+            if (!fits.test(found)) {
+                throw new IllegalArgumentException(
+                        "%s is %s, not version %s; change 'path' or 'version'"
+                                .formatted(found.executable(), found, version.orElseThrow()));
+            }
+            return found;
+        }
+        return installed(origin)
+                .filter(fits)
+                .findFirst()
+                .or(() ->
+                        origin.condaPackage()
+                                .map(name ->
+                                        version.map(it -> name + "=" + it)
+                                                .orElse(ServiceKind.condaSpecification(name)))
+                                .flatMap(conda::get)
+                                .flatMap(home -> in(origin, home).findFirst()))
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "%s%s is not installed; %s"
+                                        .formatted(
+                                                origin.product(),
+                                                version.map(it -> " " + it).orElse(""),
+                                                remedy(origin))));
+    }
+
+    private static String remedy(NativeServer.Origin origin) {
+        return Stream.of(
+                        origin.debianPackage().map(name -> "install it (apt install " + name + ")"),
+                        origin.condaPackage()
+                                .map(_ -> "put micromamba, mamba or conda on the PATH"),
+                        Optional.of("set server.path"))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", or "));
+    }
+
+    private Installation at(NativeServer.Origin origin, Path path) {
+        var product =
+                origin.products().stream()
+                        .filter(it -> path.endsWith(it.getKey()))
+                        .findFirst()
+                        .map(Map.Entry::getValue)
+                        .orElse(origin.product());
+        return (Files.isDirectory(path) ? in(origin, path).findFirst() : inspect(path, product))
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "%s is not an installation of %s; 'path' must name its executable %s, or the directory above it"
+                                        .formatted(
+                                                path,
+                                                origin.product(),
+                                                origin.products().getFirst().getKey())));
+    }
+
+    /// Those on the `PATH` first, and then the newest versions.
+    private Stream<Installation> installed(NativeServer.Origin origin) {
+        var path =
+                Stream.concat(
+                                environment.get("PATH").stream()
+                                        .flatMap(it -> Stream.of(it.split(File.pathSeparator))),
+                                SYSTEM_DIRECTORIES.stream())
+                        .map(Path::of)
+                        .toList();
+        var versioned =
+                origin.versionedIn().stream()
+                        .flatMap(it -> Stream.ofNullable(new File(it).listFiles()))
+                        .flatMap(Stream::of)
+                        .sorted(
+                                Comparator.comparingInt(
+                                                (File it) -> it.getName().contains(".") ? 0 : 1)
+                                        .thenComparing(File::getName)
+                                        .reversed());
+        return Stream.concat(
+                among(origin, path), versioned.flatMap(home -> in(origin, home.toPath())));
+    }
+
+    private Stream<Installation> in(NativeServer.Origin origin, Path home) {
+        return among(origin, List.of(home.resolve("bin"), home.resolve("sbin"), home));
+    }
+
+    private Stream<Installation> among(NativeServer.Origin origin, List<Path> directories) {
+        return origin.products().stream()
+                .flatMap(product ->
+                        directories.stream()
+                                .flatMap(it ->
+                                        inspect(it.resolve(product.getKey()), product.getValue())
+                                                .stream()));
+    }
+
+    /// Empty if the file does not run, or prints no version.
+    private Optional<Installation> inspect(Path file, String product) {
+        if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
+            return Optional.empty();
+        }
+        try {
+            // Debian's redis-server is a link to a program that acts by the name it is called.
+            var real = file.toRealPath();
+            var named = real.resolveSibling(file.getFileName());
+            var executable = Files.exists(named) && Files.isSameFile(named, real) ? named : real;
+            var process =
+                    environment
+                            .process(
+                                    List.of(executable.toString(), "--version"),
+                                    executable.getParent())
+                            .start();
+            process.getOutputStream().close();
+            var output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                            .replace(executable.toString(), "");
+            return VERSION.matcher(output)
+                    .results()
+                    .findFirst()
+                    .filter(_ -> process.onExit().join().exitValue() == 0)
+                    .map(it -> new Installation(executable, product, it.group()));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+}

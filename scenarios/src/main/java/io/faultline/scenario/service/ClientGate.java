@@ -1,0 +1,141 @@
+package io.faultline.scenario.service;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.Sockets;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.jdk.UdpCalls;
+import io.faultline.model.runtime.SocketFilter;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Admits clients to one start of a native server.
+///
+/// Programs start together with their services, so at the first start the port is open at once, as
+/// with socket activation, and connections wait until the server is first idle. Each connection
+/// then passes through a [Login].
+final class ClientGate implements SocketFilter {
+    private static final int SOL_SOCKET = 1;
+    private static final int SO_REUSEADDR = 2;
+    private static final int BACKLOG = 4096;
+
+    private final Sockets network;
+    private final int port;
+    private final Supplier<Login> logins;
+    private final Provisioner provisioner;
+
+    /// The listener that is open before the server has bound its own; else null.
+    private TcpCalls early;
+
+    /// The server's listener, while its connections must wait.
+    private Listener holding;
+
+    ClientGate(
+            Sockets network,
+            int port,
+            boolean isFirstStart,
+            Supplier<Login> logins,
+            Consumer<Runnable> later) {
+        this.network = network;
+        this.port = port;
+        this.logins = logins;
+        provisioner = new Provisioner(network, port, later);
+        if (isFirstStart) {
+            early = network.tcp();
+            early.setOption(SOL_SOCKET, SO_REUSEADDR, 1);
+            early.bind(Address.ANY, port);
+            early.listen(BACKLOG);
+        }
+    }
+
+    /// Any socket of the server, which may become its listener.
+    private final class Listener extends ForwardingSocket {
+        private boolean isListening;
+
+        Listener() {
+            super(network.tcp());
+        }
+
+        @Override
+        public int bind(int host, int wanted) {
+            if (wanted != port || early == null) {
+                return super.bind(host, wanted);
+            }
+            replace(early);
+            early = null;
+            holding = this;
+            return 0;
+        }
+
+        @Override
+        public int listen(int backlog) {
+            isListening = true;
+            return super.listen(backlog);
+        }
+
+        @Override
+        public int ready() {
+            return holding == this ? 0 : super.ready();
+        }
+
+        @Override
+        public TcpCalls accept() {
+            var accepted = holding == this ? null : super.accept();
+            return accepted == null || local().port() != port || provisioner.owns(accepted)
+                    ? accepted
+                    : new LoginSocket(accepted, logins.get(), provisioner);
+        }
+    }
+
+    @Override
+    public void idle() {
+        var listener = holding;
+        if (listener != null && listener.isListening) {
+            holding = null;
+            listener.changed();
+        }
+    }
+
+    @Override
+    public void close() {
+        provisioner.close();
+        if (early != null) {
+            early.close();
+        }
+    }
+
+    @Override
+    public TcpCalls tcp() {
+        return new Listener();
+    }
+
+    @Override
+    public UdpCalls udp() {
+        return network.udp();
+    }
+
+    @Override
+    public int address() {
+        return network.address();
+    }
+
+    @Override
+    public int lookup(String name) {
+        return network.lookup(name);
+    }
+
+    @Override
+    public String name(int address) {
+        return network.name(address);
+    }
+
+    @Override
+    public long beginQuery() {
+        return network.beginQuery();
+    }
+
+    @Override
+    public boolean endQuery() {
+        return network.endQuery();
+    }
+}

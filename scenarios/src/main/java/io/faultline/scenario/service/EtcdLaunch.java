@@ -1,0 +1,48 @@
+package io.faultline.scenario.service;
+
+import io.faultline.scenario.log.HostLine.Origin;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// A member of an etcd cluster.
+final class EtcdLaunch extends NativeServer {
+    EtcdLaunch() {
+        super(
+                new Origin(
+                        List.of(Map.entry("etcd", "etcd")),
+                        List.of(),
+                        Optional.of("etcd"),
+                        Optional.of("etcd-server")));
+    }
+
+    @Override
+    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+        return ordered(
+                "name",
+                host,
+                "data-dir",
+                DATA,
+                "listen-client-urls",
+                "http://0.0.0.0:2379",
+                "advertise-client-urls",
+                "http://" + host + ":2379",
+                "listen-peer-urls",
+                "http://0.0.0.0:2380",
+                "initial-advertise-peer-urls",
+                peer(host),
+                "initial-cluster",
+                hosts.stream().map(it -> it + "=" + peer(it)).collect(Collectors.joining(",")));
+    }
+
+    private static String peer(String host) {
+        return "http://" + host + ":2380";
+    }
+
+    @Override
+    List<String> command(Installation installation, Map<String, String> settings) {
+        return withOptions(installation, settings);
+    }
+}

@@ -1,0 +1,116 @@
+package io.faultline.scenario.service;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.TcpCalls;
+
+/// A TCP socket that passes every call to another, unless a subclass overrides it.
+abstract class ForwardingSocket implements TcpCalls {
+    private Runnable watcher = () -> {};
+    private TcpCalls socket;
+
+    ForwardingSocket(TcpCalls socket) {
+        this.socket = socket;
+    }
+
+    /// Passes the calls to another socket from now on.
+    final void replace(TcpCalls other) {
+        socket.close();
+        socket = other;
+        other.watch(watcher);
+    }
+
+    final void changed() {
+        watcher.run();
+    }
+
+    @Override
+    public void watch(Runnable changed) {
+        watcher = changed;
+        socket.watch(changed);
+    }
+
+    @Override
+    public int ready() {
+        return socket.ready();
+    }
+
+    @Override
+    public int bind(int host, int port) {
+        return socket.bind(host, port);
+    }
+
+    @Override
+    public int connect(int host, int port) {
+        return socket.connect(host, port);
+    }
+
+    @Override
+    public Address local() {
+        return socket.local();
+    }
+
+    @Override
+    public Address remote() {
+        return socket.remote();
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) {
+        return socket.read(to, offset, length);
+    }
+
+    @Override
+    public int write(byte[] from, int offset, int length) {
+        return socket.write(from, offset, length);
+    }
+
+    @Override
+    public int available() {
+        return socket.available();
+    }
+
+    @Override
+    public int option(int level, int option) {
+        return socket.option(level, option);
+    }
+
+    @Override
+    public int setOption(int level, int option, int value) {
+        return socket.setOption(level, option, value);
+    }
+
+    @Override
+    public void close() {
+        socket.close();
+    }
+
+    @Override
+    public int listen(int backlog) {
+        return socket.listen(backlog);
+    }
+
+    @Override
+    public TcpCalls accept() {
+        return socket.accept();
+    }
+
+    @Override
+    public int connected() {
+        return socket.connected();
+    }
+
+    @Override
+    public int shutdown(boolean reading, boolean writing) {
+        return socket.shutdown(reading, writing);
+    }
+
+    @Override
+    public int writeUrgent(byte value) {
+        return socket.writeUrgent(value);
+    }
+
+    @Override
+    public long linger() {
+        return socket.linger();
+    }
+}

@@ -1,0 +1,76 @@
+package io.faultline.scenario.service;
+
+import io.faultline.scenario.log.HostLine.Origin;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// MariaDB.
+final class MariaDbLaunch extends NativeServer {
+    MariaDbLaunch() {
+        super(
+                new Origin(
+                        List.of(Map.entry("mariadbd", "MariaDB")),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of("mariadb-server-core")));
+    }
+
+    @Override
+    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+        return ordered(
+                "datadir",
+                DATA,
+                "bind_address",
+                "0.0.0.0",
+                "socket",
+                "",
+                "skip_grant_tables",
+                "on",
+                "skip_name_resolve",
+                "on",
+                "character_set_server",
+                "utf8mb4",
+                "innodb_use_native_aio",
+                "off",
+                "innodb_buffer_pool_size",
+                "16M",
+                "innodb_log_file_size",
+                "8M");
+    }
+
+    @Override
+    List<String> command(Installation installation, Map<String, String> settings) {
+        return withOptions(
+                installation, settings, "--no-defaults", "--basedir=" + installation.home());
+    }
+
+    /// Does what `mariadb-install-db` does, which needs tools from other packages.
+    @Override
+    Optional<String> setup(
+            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+        var bootstrap =
+                ShellWords.join(command(installation, settings)) + " --bootstrap --log-warnings=0";
+        return Optional.of(
+                """
+                {
+                    echo 'CREATE DATABASE mysql;'
+                    echo 'USE mysql;'
+                    for file in %1$s/share/m*_system_tables.sql %1$s/share/m*/m*_system_tables.sql; do
+                        if test -f "$file"; then cat "$file" "${file%%system_tables.sql}performance_tables.sql"; break; fi
+                    done
+                } | %2$s
+                %3$s
+                """
+                        .formatted(
+                                ShellWords.quote(installation.home().toString()),
+                                bootstrap,
+                                hasInitScript ? bootstrap + " < " + INIT_SCRIPT : ""));
+    }
+
+    @Override
+    Login login(Map<String, String> settings) {
+        return new MariaDbLogin();
+    }
+}

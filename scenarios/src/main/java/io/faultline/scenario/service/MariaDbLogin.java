@@ -1,0 +1,98 @@
+package io.faultline.scenario.service;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Creates the database that a client's handshake response names. The packets are those of
+/// "Client/Server Protocol" in MariaDB's documentation.
+final class MariaDbLogin implements Login {
+    private static final int HEADER = 4;
+
+    /// The capabilities, packet size, character set and reserved bytes before the user's name.
+    private static final int FIXED = 32;
+
+    private static final int CONNECT_WITH_DB = 8;
+    private static final int PROTOCOL_41 = 0x200;
+    private static final int SECURE_CONNECTION = 0x8000;
+    private static final byte UTF8MB4 = 45;
+    private static final byte COM_QUIT = 1;
+    private static final byte COM_QUERY = 3;
+    private static final byte ERROR = -1;
+
+    private static ByteBuffer wrap(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static int end(byte[] packets, int start) {
+        return start + HEADER + (wrap(packets).getInt(start) & 0xFF_FFFF);
+    }
+
+    @Override
+    public Optional<Step> next(byte[] received) {
+        if (received.length < HEADER || received.length < end(received, 0)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Step(received.length, received, database(received), true));
+    }
+
+    private static Optional<Provision> database(byte[] packet) {
+        if (packet.length <= HEADER + FIXED
+                || (wrap(packet).getInt(HEADER) & CONNECT_WITH_DB) == 0) {
+            return Optional.empty();
+        }
+        int password = terminator(packet, HEADER + FIXED) + 1;
+        int name =
+                password < packet.length
+                        ? password + 1 + Byte.toUnsignedInt(packet[password])
+                        : packet.length;
+        int length = terminator(packet, name) - name;
+        return length > 0
+                ? Optional.of(
+                        new Database(new String(packet, name, length, StandardCharsets.UTF_8)))
+                : Optional.empty();
+    }
+
+    private static int terminator(byte[] packet, int from) {
+        int at = from;
+        while (at < packet.length && packet[at] != 0) {
+            at++;
+        }
+        return at;
+    }
+
+    private record Database(String name) implements Provision {
+        @Override
+        public byte[] request() {
+            var user = "root\0\0".getBytes(StandardCharsets.US_ASCII);
+            var query =
+                    ("CREATE DATABASE IF NOT EXISTS `" + name.replace("`", "``") + "`")
+                            .getBytes(StandardCharsets.UTF_8);
+            var packets = wrap(new byte[3 * HEADER + FIXED + user.length + query.length + 2]);
+            packets.putInt(FIXED + user.length | 1 << 24)
+                    .putInt(PROTOCOL_41 | SECURE_CONNECTION)
+                    .putInt(1 << 24)
+                    .put(UTF8MB4);
+            packets.position(HEADER + FIXED).put(user);
+            packets.putInt(1 + query.length).put(COM_QUERY).put(query);
+            return packets.putInt(1).put(COM_QUIT).array();
+        }
+
+        /// The server sends its greeting, and one packet each for the login and the query.
+        @Override
+        public Optional<byte[]> refusal(byte[] response) {
+            int count = 0;
+            for (int at = 0; at + HEADER < response.length; at = end(response, at)) {
+                if (response[at + HEADER] == ERROR) {
+                    var error = Arrays.copyOfRange(response, at, end(response, at));
+                    error[HEADER - 1] = 2; // The sequence number that the client expects.
+                    return Optional.of(error);
+                }
+                count++;
+            }
+            return count == 3 ? Optional.empty() : Optional.of(new byte[0]);
+        }
+    }
+}

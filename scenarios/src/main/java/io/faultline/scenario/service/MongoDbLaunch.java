@@ -1,0 +1,53 @@
+package io.faultline.scenario.service;
+
+import io.faultline.scenario.log.HostLine.Origin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A standalone MongoDB server.
+final class MongoDbLaunch extends NativeServer {
+    MongoDbLaunch() {
+        super(
+                new Origin(
+                        List.of(Map.entry("mongod", "MongoDB")),
+                        List.of(),
+                        Optional.of("mongodb"),
+                        Optional.empty()));
+    }
+
+    @Override
+    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+        return ordered(
+                "dbpath",
+                DATA,
+                "bind_ip",
+                "0.0.0.0",
+                "nounixsocket",
+                "true",
+                "quiet",
+                "true",
+                "wiredTigerCacheSizeGB",
+                "0.25",
+                "wiredTigerEngineConfigString",
+                "log=(file_max=1MB,prealloc=false)",
+                "setParameter.diagnosticDataCollectionEnabled",
+                "false");
+    }
+
+    /// An option without a value is `true` or `false`.
+    @Override
+    List<String> command(Installation installation, Map<String, String> settings) {
+        var words = new ArrayList<>(List.of(installation.executable().toString()));
+        settings.forEach((name, value) -> {
+            if (name.contains(".")) {
+                words.add("--" + name.replaceFirst("\\.", "=") + "=" + value);
+            } else if (!value.equals("false")) {
+                words.add("--" + name + (value.equals("true") ? "" : "=" + value));
+            }
+        });
+        return words;
+    }
+}

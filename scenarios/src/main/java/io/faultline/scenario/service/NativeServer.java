@@ -1,0 +1,149 @@
+package io.faultline.scenario.service;
+
+import io.faultline.model.runtime.NativeLaunch;
+import io.faultline.supervisor.NativeCommand;
+import io.faultline.supervisor.file.FileTemplate;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// How a server that is a Linux program is found, initialised and started. `docs/guide/services.md`
+/// gives the reason for each setting.
+public abstract class NativeServer {
+    /// Where every service keeps its data.
+    public static final String DATA = "/data";
+
+    /// Where a set-up script finds the user's SQL.
+    public static final String INIT_SCRIPT = "/init.sql";
+
+    private final Origin origin;
+
+    /// Where the server comes from.
+    ///
+    /// @param products the name of the product for each name of the executable, the preferred first
+    /// @param versionedIn directories that hold one installation for each version
+    /// @param condaPackage its name on conda-forge, if it is there
+    /// @param debianPackage its name in Debian, if it is there
+    public record Origin(
+            List<Map.Entry<String, String>> products,
+            List<String> versionedIn,
+            Optional<String> condaPackage,
+            Optional<String> debianPackage) {
+        public String product() {
+            return products.getFirst().getValue();
+        }
+    }
+
+    NativeServer(Origin origin) {
+        this.origin = origin;
+    }
+
+    public Origin origin() {
+        return origin;
+    }
+
+    /// The settings in which it differs from a default installation.
+    ///
+    /// @param hosts all hosts of the service
+    abstract Map<String, String> defaults(
+            Installation installation, String host, List<String> hosts);
+
+    abstract List<String> command(Installation installation, Map<String, String> settings);
+
+    /// A shell script that fills the data directory, if the server needs one.
+    Optional<String> setup(
+            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+        return Optional.empty();
+    }
+
+    /// A shell script that repairs what a crash may have left, as an operator or init script would.
+    Optional<String> repair(Installation installation, Map<String, String> settings) {
+        return Optional.empty();
+    }
+
+    /// Its configuration files, by absolute name.
+    Map<String, String> files(Map<String, String> settings) {
+        return Map.of();
+    }
+
+    int stopSignal() {
+        return NativeLaunch.SIGTERM;
+    }
+
+    /// Makes a new connection's login succeed, whatever its names.
+    Login login(Map<String, String> settings) {
+        return Login.UNCHANGED;
+    }
+
+    /// The default settings with the user's on top.
+    public final Map<String, String> settings(
+            Installation installation,
+            String host,
+            List<String> hosts,
+            Map<String, String> overrides) {
+        var settings = new LinkedHashMap<>(defaults(installation, host, hosts));
+        settings.putAll(overrides);
+        return settings;
+    }
+
+    /// The command that fills the data directory, if the server needs one.
+    public final Optional<NativeCommand> setupCommand(
+            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+        return setup(installation, settings, hasInitScript)
+                .map(script -> shell(installation, "set -e\n" + script, Map.of()));
+    }
+
+    /// @param port on which clients connect
+    public final NativeLaunch launch(
+            Installation installation,
+            int port,
+            Map<String, String> settings,
+            Map<String, String> environment,
+            FileTemplate template) {
+        var words = command(installation, settings);
+        var first = new NativeCommand(words, environment, List.of(installation.home()));
+        var again =
+                repair(installation, settings)
+                        .map(script ->
+                                shell(
+                                        installation,
+                                        script + "\nexec " + ShellWords.join(words),
+                                        environment))
+                        .orElse(first);
+        return new NativeLaunch(
+                first,
+                again,
+                stopSignal(),
+                template,
+                files(settings),
+                Optional.of((network, isFirstStart, later) ->
+                        new ClientGate(network, port, isFirstStart, () -> login(settings), later)));
+    }
+
+    private static NativeCommand shell(
+            Installation installation, String script, Map<String, String> environment) {
+        return new NativeCommand(
+                List.of("/bin/sh", "-c", script), environment, List.of(installation.home()));
+    }
+
+    /// Settings in the order given, as alternating names and values.
+    static Map<String, String> ordered(String... namesAndValues) {
+        var settings = new LinkedHashMap<String, String>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            settings.put(namesAndValues[i], namesAndValues[i + 1]);
+        }
+        return settings;
+    }
+
+    /// The executable, leading options, and each setting as `--name=value`.
+    static List<String> withOptions(
+            Installation installation, Map<String, String> settings, String... leading) {
+        var words = new ArrayList<>(List.of(installation.executable().toString()));
+        words.addAll(List.of(leading));
+        settings.forEach((name, value) -> words.add("--" + name + "=" + value));
+        return words;
+    }
+}

@@ -1,0 +1,109 @@
+package io.faultline.scenario.service;
+
+import io.faultline.model.runtime.NativeLaunch;
+import io.faultline.scenario.log.HostLine.Origin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// PostgreSQL.
+final class PostgresLaunch extends NativeServer {
+    /// The first release with `recovery_init_sync_method`, and the first with `STRATEGY`.
+    private static final int SYNCFS = 14;
+
+    private static final int STRATEGY = 15;
+
+    PostgresLaunch() {
+        super(
+                new Origin(
+                        List.of(Map.entry("postgres", "PostgreSQL")),
+                        List.of("/usr/lib/postgresql"),
+                        Optional.of("postgresql"),
+                        Optional.of("postgresql")));
+    }
+
+    @Override
+    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+        var settings =
+                ordered(
+                        "listen_addresses",
+                        "0.0.0.0",
+                        "unix_socket_directories",
+                        "",
+                        "shared_buffers",
+                        "16MB",
+                        "max_files_per_process",
+                        "200",
+                        "jit",
+                        "off");
+        if (installation.major() >= SYNCFS) {
+            settings.put("recovery_init_sync_method", "syncfs");
+        }
+        return settings;
+    }
+
+    @Override
+    List<String> command(Installation installation, Map<String, String> settings) {
+        return withOptions(installation, settings, "-D", DATA);
+    }
+
+    /// The user's script runs in `template1`, so that every database has its result.
+    @Override
+    Optional<String> setup(
+            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+        var copy = installation.major() >= STRATEGY ? " STRATEGY FILE_COPY" : "";
+        var steps = new ArrayList<String>();
+        if (hasInitScript) {
+            steps.addAll(
+                    List.of(
+                            "-f",
+                            INIT_SCRIPT,
+                            "-c",
+                            "\\connect template1 postgres",
+                            "-c",
+                            "DROP DATABASE postgres",
+                            "-c",
+                            "CREATE DATABASE postgres" + copy));
+        }
+        PostgresLogin.SPARES.forEach(
+                spare -> steps.addAll(List.of("-c", "CREATE DATABASE " + spare + copy)));
+        return Optional.of(
+                """
+                %s -D %s -U postgres -A trust -E UTF8 --no-locale --wal-segsize=1 --no-sync > /dev/null
+                printf 'host all all all trust\\nhost replication all all trust\\n' >> %2$s/pg_hba.conf
+                sync
+                %s --log_min_messages=fatal --log_checkpoints=off &
+                export PGHOST=127.0.0.1 PGUSER=postgres PGDATABASE=template1
+                until %s -q; do kill -0 $!; sleep 0.1; done
+                %s -q -X -o /dev/null -v ON_ERROR_STOP=1 %s
+                kill -INT $!
+                wait $!
+                """
+                        .formatted(
+                                installation.tool("initdb"),
+                                DATA,
+                                ShellWords.join(command(installation, settings)),
+                                installation.tool("pg_isready"),
+                                installation.tool("psql"),
+                                ShellWords.join(steps)));
+    }
+
+    /// The server refuses to start if a power failure has left its lock file empty.
+    @Override
+    Optional<String> repair(Installation installation, Map<String, String> settings) {
+        return Optional.of("rm -f " + DATA + "/postmaster.pid");
+    }
+
+    /// A fast shutdown, as in the official container image.
+    @Override
+    int stopSignal() {
+        return NativeLaunch.SIGINT;
+    }
+
+    @Override
+    Login login(Map<String, String> settings) {
+        return new PostgresLogin();
+    }
+}

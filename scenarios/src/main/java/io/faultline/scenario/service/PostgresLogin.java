@@ -1,0 +1,136 @@
+package io.faultline.scenario.service;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Creates the role and the database that a client's startup message names. The messages are those
+/// of chapter "Frontend/Backend Protocol" in PostgreSQL's manual.
+final class PostgresLogin implements Login {
+    /// Copies of `template1` in the data directory. Renaming one is much faster than a new copy.
+    static final List<String> SPARES =
+            List.of("faultline_spare_1", "faultline_spare_2", "faultline_spare_3");
+
+    private static final String ADMINISTRATOR = "postgres";
+    private static final int PROTOCOL = 3;
+    private static final int SSL_REQUEST = 80_877_103;
+    private static final int GSS_REQUEST = 80_877_104;
+    private static final int HEADER = 8;
+
+    /// `MAX_STARTUP_PACKET_LENGTH`.
+    private static final int LONGEST = 10_000;
+
+    /// The classes of SQLSTATE that say that a name exists, or does not.
+    private static final List<String> HARMLESS = List.of("42", "3D");
+
+    @Override
+    public Optional<Step> next(byte[] received) {
+        if (received.length < HEADER) {
+            return Optional.empty();
+        }
+        var message = ByteBuffer.wrap(received);
+        int length = message.getInt();
+        int code = message.getInt();
+        if (code == SSL_REQUEST || code == GSS_REQUEST) {
+            return Optional.of(
+                    new Step(HEADER, Arrays.copyOf(received, HEADER), Optional.empty(), false));
+        }
+        if (code >>> Short.SIZE != PROTOCOL || length < HEADER || length > LONGEST) {
+            return Optional.of(Step.last(received));
+        }
+        return received.length < length
+                ? Optional.empty()
+                : Optional.of(new Step(received.length, received, account(received, length), true));
+    }
+
+    private static Optional<Provision> account(byte[] received, int length) {
+        var words =
+                new String(received, HEADER, length - HEADER, StandardCharsets.UTF_8)
+                        .split("\0", -1);
+        var parameters = new HashMap<String, String>();
+        for (int i = 0; i + 1 < words.length; i += 2) {
+            parameters.put(words[i], words[i + 1]);
+        }
+        var user = parameters.getOrDefault("user", "");
+        var database = parameters.getOrDefault("database", "");
+        var account = new Account(user, database.isEmpty() ? user : database);
+        return user.isEmpty() || account.equals(new Account(ADMINISTRATOR, ADMINISTRATOR))
+                ? Optional.empty()
+                : Optional.of(account);
+    }
+
+    private record Account(String user, String database) implements Provision {
+        @Override
+        public byte[] request() {
+            var messages = new ByteArrayOutputStream();
+            var startup =
+                    String.join(
+                            "\0",
+                            "\0\3\0\0user",
+                            ADMINISTRATOR,
+                            "database",
+                            "template1",
+                            "log_min_messages",
+                            "fatal",
+                            "log_statement",
+                            "none",
+                            "synchronous_commit",
+                            "local",
+                            "statement_timeout",
+                            "0",
+                            "default_transaction_read_only",
+                            "off",
+                            "\0");
+            add(messages, "", startup);
+            add(messages, "Q", "CREATE ROLE " + quoted(user) + " SUPERUSER LOGIN\0");
+            SPARES.forEach(spare ->
+                    add(
+                            messages,
+                            "Q",
+                            "ALTER DATABASE " + spare + " RENAME TO " + quoted(database) + "\0"));
+            add(messages, "Q", "CREATE DATABASE " + quoted(database) + "\0");
+            add(messages, "X", "");
+            return messages.toByteArray();
+        }
+
+        private static String quoted(String name) {
+            return '"' + name.replace("\"", "\"\"") + '"';
+        }
+
+        private static void add(ByteArrayOutputStream messages, String type, String body) {
+            var bytes = body.getBytes(StandardCharsets.UTF_8);
+            messages.writeBytes(type.getBytes(StandardCharsets.US_ASCII));
+            messages.writeBytes(
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .putInt(Integer.BYTES + bytes.length)
+                            .array());
+            messages.writeBytes(bytes);
+        }
+
+        /// The client gets the server's own error, such as "the database system is starting up".
+        @Override
+        public Optional<byte[]> refusal(byte[] response) {
+            int answered = 0;
+            var messages = ByteBuffer.wrap(response);
+            for (int at = 0; at + Integer.BYTES < response.length; ) {
+                int end = Math.clamp(at + 1L + messages.getInt(at + 1), at + 1, response.length);
+                var message = Arrays.copyOfRange(response, at, end);
+                if (message[0] == 'E' && !isHarmless(message)) {
+                    return Optional.of(message);
+                }
+                answered += message[0] == 'Z' ? 1 : 0;
+                at = end;
+            }
+            return answered == SPARES.size() + 3 ? Optional.empty() : Optional.of(new byte[0]);
+        }
+
+        private static boolean isHarmless(byte[] error) {
+            var fields = new String(error, StandardCharsets.ISO_8859_1);
+            return HARMLESS.stream().anyMatch(state -> fields.contains("\0C" + state));
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.faultline.scenario.service;
+
+import io.faultline.jdk.Address;
+import io.faultline.jdk.Errno;
+import io.faultline.jdk.Sockets;
+import io.faultline.jdk.TcpCalls;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Runs the administrator's sessions of a [Login], one at a time, over the host's loopback
+/// interface. It remembers their success until the server restarts.
+final class Provisioner {
+    private final Sockets network;
+    private final int port;
+    private final Consumer<Runnable> later;
+    private final Set<Login.Provision> made = new HashSet<>();
+    private final Deque<Order> orders = new ArrayDeque<>();
+    private final ByteArrayOutputStream response = new ByteArrayOutputStream();
+
+    /// The connection for the first order; null if there is no order.
+    private TcpCalls session;
+
+    private ByteBuffer request;
+
+    private record Order(Login.Provision provision, Consumer<Optional<byte[]>> finished) {}
+
+    Provisioner(Sockets network, int port, Consumer<Runnable> later) {
+        this.network = network;
+        this.port = port;
+        this.later = later;
+    }
+
+    boolean hasMade(Login.Provision provision) {
+        return made.contains(provision);
+    }
+
+    /// Whether the server has accepted the administrator's session.
+    boolean owns(TcpCalls accepted) {
+        return session != null && session.local().equals(accepted.remote());
+    }
+
+    /// @param finished receives the refusal, if there is one, in a later event
+    void make(Login.Provision provision, Consumer<Optional<byte[]>> finished) {
+        orders.add(new Order(provision, finished));
+        if (session == null) {
+            connect();
+        }
+    }
+
+    private void connect() {
+        response.reset();
+        request = ByteBuffer.wrap(orders.getFirst().provision.request());
+        session = network.tcp();
+        session.watch(() -> later.accept(this::converse));
+        session.connect(Address.LOOPBACK, port);
+    }
+
+    private void converse() {
+        if (session == null) {
+            return;
+        }
+        if (request.hasRemaining()) {
+            int written = session.write(request.array(), request.position(), request.remaining());
+            request.position(request.position() + Math.max(0, written));
+        }
+        var buffer = new byte[Math.max(1, session.available())];
+        int count = session.read(buffer, 0, buffer.length);
+        while (count > 0) {
+            response.write(buffer, 0, count);
+            count = session.read(buffer, 0, buffer.length);
+        }
+        if (count != -Errno.EAGAIN) {
+            finish();
+        }
+    }
+
+    private void finish() {
+        session.close();
+        session = null;
+        var first = orders.remove();
+        var refusal = first.provision.refusal(response.toByteArray());
+        if (refusal.isEmpty()) {
+            made.add(first.provision);
+        }
+        first.finished.accept(refusal);
+        while (!orders.isEmpty() && hasMade(orders.getFirst().provision)) {
+            orders.remove().finished.accept(Optional.empty());
+        }
+        if (!orders.isEmpty()) {
+            connect();
+        }
+    }
+
+    void close() {
+        orders.clear();
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+}

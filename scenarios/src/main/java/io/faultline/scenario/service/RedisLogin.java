@@ -1,0 +1,100 @@
+package io.faultline.scenario.service;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// Turns a client's credentials into those of the default user, who needs no password. Commands are
+/// arrays of bulk strings, as in the RESP specification.
+final class RedisLogin implements Login {
+    /// The commands that clients send before they authenticate.
+    private static final Set<String> HANDSHAKE =
+            Set.of("AUTH", "HELLO", "CLIENT", "PING", "SELECT", "COMMAND");
+
+    private static final String END = "\r\n";
+    private static final String DEFAULT_USER = "default";
+
+    /// No command of a handshake is longer.
+    private static final int LONGEST = 1 << 16;
+
+    private String text;
+    private int position;
+
+    @Override
+    public Optional<Step> next(byte[] received) {
+        text = new String(received, StandardCharsets.ISO_8859_1);
+        position = 0;
+        try {
+            var words = command();
+            if (words.isEmpty()) {
+                return received.length > LONGEST
+                        ? Optional.of(Step.last(received))
+                        : Optional.empty();
+            }
+            return Optional.of(
+                    HANDSHAKE.contains(words.getFirst().toUpperCase(Locale.ROOT))
+                            ? new Step(
+                                    position, encode(asDefaultUser(words)), Optional.empty(), false)
+                            : Step.last(received));
+        } catch (NumberFormatException _) {
+            return Optional.of(Step.last(received)); // An inline command, or an invalid one.
+        }
+    }
+
+    /// Empty if it is incomplete.
+    private List<String> command() {
+        var words = new ArrayList<String>();
+        int count = length('*', 1);
+        while (words.size() < count) {
+            int length = length('$', 0);
+            if (length < 0 || length > text.length() - position - END.length()) {
+                return List.of();
+            }
+            words.add(text.substring(position, position + length));
+            position += length + END.length();
+        }
+        return words;
+    }
+
+    /// -1 if its line is incomplete.
+    private int length(char type, int least) {
+        int end = text.indexOf(END, position);
+        if (position < text.length() && text.charAt(position) != type) {
+            throw new NumberFormatException();
+        }
+        if (end < 0) {
+            return -1;
+        }
+        int length = Integer.parseInt(text, position + 1, end, 10);
+        if (length < least) {
+            throw new NumberFormatException();
+        }
+        position = end + END.length();
+        return length;
+    }
+
+    private static List<String> asDefaultUser(List<String> words) {
+        var name = words.getFirst();
+        if (name.equalsIgnoreCase("AUTH") && (words.size() == 2 || words.size() == 3)) {
+            return List.of(name, DEFAULT_USER, words.getLast());
+        }
+        var changed = new ArrayList<>(words);
+        for (int i = 2; name.equalsIgnoreCase("HELLO") && i + 2 < words.size(); i += 2) {
+            if (words.get(i).equalsIgnoreCase("AUTH")) {
+                changed.set(i + 1, DEFAULT_USER);
+                break;
+            }
+        }
+        return changed;
+    }
+
+    private static byte[] encode(List<String> words) {
+        var command = new StringBuilder("*").append(words.size()).append(END);
+        words.forEach(word ->
+                command.append('$').append(word.length()).append(END).append(word).append(END));
+        return command.toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,59 @@
+package io.faultline.scenario.service;
+
+import io.faultline.model.Setting;
+import io.faultline.scenario.format.Literal;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Which build of a native server a service runs, and its initial data.
+public record ServerSettings(
+        @Setting(
+                        "the server's executable, or the directory of its installation; default:"
+                                + " the one that is installed on this machine, or else one from"
+                                + " conda-forge")
+                Optional<String> path,
+        @Setting("the version or its beginning, as in 17 or 8.0; default: any")
+                Optional<Literal> version,
+        @Setting(
+                        "a file of SQL statements that have run before the first start, for"
+                                + " postgres and mariadb; default: none")
+                Optional<String> init,
+        @Setting(
+                        value =
+                                "when postgres or redis runs as Faultline's substitute: as a"
+                                        + " fallback where the real server cannot run, never, or"
+                                        + " always",
+                        byDefault = "fallback")
+                SubstituteUse substitute) {
+    public static final ServerSettings DEFAULT =
+            new ServerSettings(
+                    Optional.empty(), Optional.empty(), Optional.empty(), SubstituteUse.FALLBACK);
+
+    /// When a substitute takes the place of the real server.
+    public enum SubstituteUse {
+        FALLBACK,
+        NEVER,
+        ALWAYS
+    }
+
+    public ServerSettings {
+        if (substitute == SubstituteUse.ALWAYS
+                && Stream.of(path, version, init).anyMatch(Optional::isPresent)) {
+            throw new IllegalArgumentException(
+                    "a substitute has no path, version or init; remove them, or remove 'substitute:"
+                            + " always'");
+        }
+        if (version.filter(it -> !it.text().matches("\\d+(\\.\\d+)*")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "version must be numbers separated by dots, as in 17 or 8.0; got '%s'"
+                            .formatted(version.get().text()));
+        }
+    }
+
+    /// Whether the settings ask for nothing that only the real server has.
+    public boolean allowSubstitute() {
+        return substitute != SubstituteUse.NEVER
+                && Stream.of(path, version, init).allMatch(Optional::isEmpty);
+    }
+}
