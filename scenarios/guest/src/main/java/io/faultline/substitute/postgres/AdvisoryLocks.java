@@ -11,6 +11,9 @@ final class AdvisoryLocks {
     private final List<Held> held = new ArrayList<>();
 
     boolean tryAcquire(SqlSession session, List<Long> key, boolean endsWithTransaction) {
+        if (endsWithTransaction && session.transaction().hasSavepoints()) {
+            throw SqlError.unsupported("transaction-level advisory locks after a savepoint");
+        }
         return held.stream().noneMatch(it -> it.key.equals(key) && it.session != session)
                 && held.add(new Held(session, key, endsWithTransaction));
     }

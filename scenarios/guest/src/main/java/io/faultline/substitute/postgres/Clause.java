@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// A sequence of tokens: a statement, or a part of one. Searches do not look into parentheses.
 record Clause(List<SqlToken> tokens) {
@@ -119,6 +120,12 @@ record Clause(List<SqlToken> tokens) {
                 token.inner().walk(visitor);
             }
         }
+    }
+
+    /// Whether any token matches, including nested ones.
+    boolean anyMatch(Predicate<SqlToken> test) {
+        return tokens.stream()
+                .anyMatch(it -> test.test(it) || it.inner() != null && it.inner().anyMatch(test));
     }
 
     /// Whether the table that ends before this index has an alias.

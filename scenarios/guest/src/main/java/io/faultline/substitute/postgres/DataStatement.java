@@ -10,9 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// A query, or a statement that changes rows.
 final class DataStatement {
+
+    private static final Pattern ADVISORY = Pattern.compile("pg_(try_)?advisory_");
 
     private final SqlSession session;
     private final Clause statement;
@@ -110,7 +113,50 @@ final class DataStatement {
         return "SELECT " + list + " FROM " + source + " " + Dialect.quoted(target().alias());
     }
 
+    /// Refuses to wait for a lock where undoing and repeating the statement is not what PostgreSQL
+    /// does, which keeps the statement's locks and its snapshot.
     StatementResult execute() {
+        refuseRepeatedAdvisoryCalls();
+        var start = session.h2().mark();
+        try {
+            return attempt();
+        } catch (Blocked blocked) {
+            if (!session.h2().mark().equals(start)) {
+                throw SqlError.unsupported(
+                        "a lock wait in a statement that has already locked rows");
+            }
+            if (readsOtherRows(repetition == null ? statement : repetition)) {
+                throw SqlError.unsupported(
+                        "a lock wait in a statement with a subquery, a join or a sorted limit");
+            }
+            throw blocked;
+        }
+    }
+
+    /// Whether its result depends on rows that it does not lock.
+    private static boolean readsOtherRows(Clause clause) {
+        var head = clause.slice(0, clause.findAny("where", "order", "for", "returning"));
+        return hasSubquery(clause)
+                || head.findAny("join", "using") < head.size()
+                || head.has(0, "update") && head.contains("from")
+                || head.from(head.find("from")).contains(",")
+                || clause.contains("order") && clause.findAny("limit", "fetch") < clause.size();
+    }
+
+    private static boolean hasSubquery(Clause clause) {
+        return clause.from(1).anyMatch(token -> token.is("select"));
+    }
+
+    /// [RowLocks] and [FrozenSubqueries] evaluate parts of a statement a second time.
+    private void refuseRepeatedAdvisoryCalls() {
+        if (statement.anyMatch(it -> it.isName() && ADVISORY.matcher(it.text()).lookingAt())
+                && (isQuery() ? statement.anyMatch(it -> it.is("for")) : hasSubquery(statement))) {
+            throw SqlError.unsupported(
+                    "advisory locks in a locking query, or in a change with a subquery");
+        }
+    }
+
+    private StatementResult attempt() {
         if (isQuery()) {
             return session.h2().query(query(true), parameters);
         }

@@ -11,7 +11,6 @@ import org.h2.mvstore.db.MVPrimaryIndex;
 import org.h2.mvstore.db.MVTable;
 import org.h2.mvstore.tx.Transaction;
 import org.h2.result.ResultInterface;
-import org.h2.result.Row;
 import org.h2.result.SearchRow;
 import org.h2.schema.Sequence;
 import org.h2.table.Table;
@@ -179,7 +178,7 @@ final class EngineSession {
         }
     }
 
-    /// The rows that differ from what they were at a mark.
+    /// The rows that were written or locked since a mark.
     List<RowChange> changesSince(Mark mark) {
         var changes = new LinkedHashMap<Map.Entry<String, Object>, RowChange>();
         // H2's undo log runs from the newest change to the oldest.
@@ -200,13 +199,7 @@ final class EngineSession {
                         }
                     }
                 });
-        return changes.values().stream().filter(it -> !isSame(it.before(), it.after())).toList();
-    }
-
-    private static boolean isSame(SearchRow before, SearchRow after) {
-        return before instanceof Row one && after instanceof Row other
-                ? Arrays.equals(one.getValueList(), other.getValueList())
-                : before == after;
+        return List.copyOf(changes.values());
     }
 
     static MVMap<Long, VersionedValue<SearchRow>> rowsOf(Table table) {

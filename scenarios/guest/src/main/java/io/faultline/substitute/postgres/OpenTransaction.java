@@ -94,13 +94,27 @@ final class OpenTransaction {
         return concurrent.stream().anyMatch(set -> !Collections.disjoint(set.tables(), tables));
     }
 
+    /// Fails if a row has been written since its snapshot. H2 notices that only if a value differs.
+    void checkUnchanged(RowChange row) {
+        if (row.before() != null
+                && concurrent.stream().anyMatch(set -> set.versions().contains(row.before()))) {
+            throw SqlError.serializationFailure("concurrent update");
+        }
+    }
+
     /// A serializable writer may commit only if no table that it read has changed since its
     /// snapshot, which serialises writers in commit order.
     void validate() {
         if (concurrent.stream().anyMatch(this::breaksForeignKeyWith)) {
             throw SqlError.serializationFailure("concurrent update");
         }
-        if (isolation.equals("serializable") && !writes.isEmpty() && missesChangesTo(read)) {
+        if (!writes.isEmpty()) {
+            checkReads();
+        }
+    }
+
+    void checkReads() {
+        if (isolation.equals("serializable") && missesChangesTo(read)) {
             throw SqlError.serializationFailure("read/write dependencies among transactions");
         }
     }

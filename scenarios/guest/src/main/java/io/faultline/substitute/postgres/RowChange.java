@@ -8,4 +8,10 @@ import org.h2.table.Table;
 /// @param key H2's identifier of the row
 /// @param before null if the row was inserted
 /// @param after null if the row was deleted
-record RowChange(Table table, long key, SearchRow before, SearchRow after) {}
+record RowChange(Table table, long key, SearchRow before, SearchRow after) {
+
+    /// False if the row was only locked. An update makes a new object even if no value changes.
+    boolean isWrite() {
+        return before != after;
+    }
+}

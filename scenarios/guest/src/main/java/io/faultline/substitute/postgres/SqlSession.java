@@ -163,11 +163,18 @@ final class SqlSession {
             return result;
         } catch (RuntimeException e) {
             h2.rollbackTo(mark);
+            if (e instanceof SqlError error && error.state().equals("23505")) {
+                // PostgreSQL reports a duplicate that an earlier read missed as a failure to
+                // serialize.
+                transaction.checkReads();
+            }
             throw e;
         }
     }
 
-    private void record(List<RowChange> changes) {
+    private void record(List<RowChange> rows) {
+        rows.forEach(transaction::checkUnchanged);
+        var changes = rows.stream().filter(RowChange::isWrite).toList();
         if (changes.isEmpty()) {
             return;
         }

@@ -41,7 +41,8 @@ final class WireConnection implements Runnable {
                     "application_name");
 
     /// @param statement empty for an empty query
-    private record Parsed(String sql, Clause statement, List<Integer> types) {}
+    /// @param omitsTypes whether the client listed fewer types than there are parameters
+    private record Parsed(String sql, Clause statement, List<Integer> types, boolean omitsTypes) {}
 
     /// A statement with its parameters, and the rows that the client has not yet fetched.
     private static final class Portal {
@@ -243,7 +244,8 @@ final class WireConnection implements Runnable {
         sql = text;
         var all = SqlLexer.statements(text);
         for (var statement : all.isEmpty() ? List.of(new Clause(List.of())) : all) {
-            var portal = new Portal(new Parsed(text, statement, List.of()), List.of(), List.of());
+            var portal =
+                    new Portal(new Parsed(text, statement, List.of(), false), List.of(), List.of());
             var columns = result(portal).columns();
             if (!columns.isEmpty()) {
                 rowDescription(columns, List.of());
@@ -263,13 +265,14 @@ final class WireConnection implements Runnable {
         }
         var statement = all.isEmpty() ? new Clause(List.of()) : all.getFirst();
         var types = new ArrayList<>(Stream.generate(body::getInt).limit(body.getChar()).toList());
+        int listed = types.size();
         statement.walk(token -> {
             while (token.type() == SqlToken.Type.PARAMETER
                     && types.size() < Integer.parseInt(token.text())) {
                 types.add(0);
             }
         });
-        statements.put(name, new Parsed(sql, statement, types));
+        statements.put(name, new Parsed(sql, statement, types, types.size() > listed));
         send('1', new MessageBody());
     }
 
@@ -318,6 +321,9 @@ final class WireConnection implements Runnable {
         }
         var parsed = find(statements, name);
         sql = parsed.sql;
+        if (parsed.omitsTypes) {
+            throw SqlError.unsupported("inferring the types of parameters");
+        }
         var types = new MessageBody().int16(parsed.types.size());
         parsed.types.forEach(oid -> types.int32(oid == 0 ? PgType.TEXT.oid() : oid));
         var nulls =

@@ -10,6 +10,7 @@ import org.h2.value.ValueNull;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,16 +21,27 @@ import java.util.Set;
 ///
 /// @param referenced the parent keys to which it added a reference
 /// @param removed the parent keys that it deleted or changed
-record WriteSet(Set<String> tables, Set<ParentKey> referenced, Set<ParentKey> removed) {
+/// @param versions the rows that it stored, by identity; looked up, never iterated
+record WriteSet(
+        Set<String> tables,
+        Set<ParentKey> referenced,
+        Set<ParentKey> removed,
+        Set<SearchRow> versions) {
 
-    static final WriteSet EMPTY = new WriteSet(Set.of(), Set.of(), Set.of());
+    static final WriteSet EMPTY = new WriteSet(Set.of(), Set.of(), Set.of(), Set.of());
 
     record ParentKey(String constraint, List<Value> values) {}
 
     static WriteSet of(List<RowChange> changes, CastDataProvider session) {
-        var writes = new WriteSet(new HashSet<>(), new HashSet<>(), new HashSet<>());
+        var writes =
+                new WriteSet(
+                        new HashSet<>(),
+                        new HashSet<>(),
+                        new HashSet<>(),
+                        Collections.newSetFromMap(new IdentityHashMap<>()));
         for (var change : changes) {
             writes.tables.add(change.table().getName());
+            writes.versions.add(change.after());
             for (var constraint : change.table().getConstraints()) {
                 if (constraint instanceof ConstraintReferential key) {
                     if (key.getTable() == change.table()) {
