@@ -2,6 +2,7 @@ package io.faultline.substitute.redis;
 
 import com.github.fppt.jedismock.datastructures.RMZSet;
 import com.github.fppt.jedismock.datastructures.Slice;
+import com.github.fppt.jedismock.operations.RedisOperation;
 import com.github.fppt.jedismock.operations.server.MockExecutor;
 import com.github.fppt.jedismock.server.RedisCommandInterceptor;
 import com.github.fppt.jedismock.server.Response;
@@ -104,10 +105,9 @@ final class CommandFilter implements RedisCommandInterceptor {
         }
         var first = word(arguments, 0);
         return switch (name) {
+            // Older versions of Lettuce fall back to RESP2 after this error, but not after NOPROTO.
             case "hello" ->
-                    first.equals("3")
-                            ? Response.error("NOPROTO unsupported protocol version")
-                            : hello();
+                    first.equals("3") ? Response.error("ERR unknown command 'HELLO'") : hello();
             case "info" ->
                     text(
                             "# Server\r\nredis_version:"
@@ -174,7 +174,7 @@ final class CommandFilter implements RedisCommandInterceptor {
         if (ROUNDING.contains(name) && hasFractionalScores(state, arguments)) {
             return refuse(state, "fractional scores in this command", name, arguments);
         }
-        var reply = MockExecutor.proceed(state, name, arguments);
+        var reply = execute(state, name, arguments);
         var error = errorIn(reply, name);
         if (LIMITATIONS.stream().anyMatch(error::contains)) {
             var what =
@@ -189,6 +189,35 @@ final class CommandFilter implements RedisCommandInterceptor {
             policy.changed();
         }
         return reply;
+    }
+
+    /// Runs a command, or queues it for `EXEC`.
+    private static Slice execute(OperationExecutorState state, String name, List<Slice> arguments) {
+        RedisOperation command = () -> MockExecutor.proceed(state, name, arguments);
+        if (!state.isTransactionModeOn()) {
+            return repaired(state, name, arguments, command).execute();
+        }
+        int queued = state.tx().size();
+        var reply = command.execute();
+        if (state.tx().size() > queued) {
+            var operation = repaired(state, name, arguments, state.tx().removeLast());
+            state.tx().add(() -> replyOrError(operation));
+        }
+        return reply;
+    }
+
+    private static RedisOperation repaired(
+            OperationExecutorState state, String name, List<Slice> arguments, RedisOperation run) {
+        return WRITES.contains(name) ? new InPlaceWrite(state, name, arguments, run) : run;
+    }
+
+    /// An exception would make jedis-mock skip the rest of the transaction.
+    private static Slice replyOrError(RedisOperation queued) {
+        try {
+            return queued.execute();
+        } catch (RuntimeException e) {
+            return Response.error(String.valueOf(e.getMessage()));
+        }
     }
 
     private static boolean hasFractionalScores(OperationExecutorState state, List<Slice> keys) {
@@ -215,7 +244,7 @@ final class CommandFilter implements RedisCommandInterceptor {
                 .orElse("");
     }
 
-    private static Slice refuse(
+    static Slice refuse(
             OperationExecutorState state, String what, String name, List<Slice> arguments) {
         state.errorTransaction();
         var command =

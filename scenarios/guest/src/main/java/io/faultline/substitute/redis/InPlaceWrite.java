@@ -1,0 +1,74 @@
+package io.faultline.substitute.redis;
+
+import com.github.fppt.jedismock.datastructures.RMDataStructure;
+import com.github.fppt.jedismock.datastructures.RMList;
+import com.github.fppt.jedismock.datastructures.RMSet;
+import com.github.fppt.jedismock.datastructures.RMZSet;
+import com.github.fppt.jedismock.datastructures.Slice;
+import com.github.fppt.jedismock.operations.RedisOperation;
+import com.github.fppt.jedismock.storage.OperationExecutorState;
+
+import java.util.List;
+import java.util.Set;
+
+/// Runs a write, and makes up for what jedis-mock omits when it changes a value in place: it drops
+/// the key's expiry time, and does not tell `WATCH` of removed elements.
+record InPlaceWrite(
+        OperationExecutorState state, String name, List<Slice> arguments, RedisOperation write)
+        implements RedisOperation {
+
+    /// With the commands that end in `store`, those that may remove an expiry time in Redis too.
+    private static final Set<String> CLEARING =
+            Set.of("copy", "getex", "getset", "mset", "persist", "rename", "set");
+
+    /// @param deadline null or negative if it does not expire
+    private record Key(Slice name, RMDataStructure value, int size, Long deadline) {
+
+        boolean expires() {
+            return deadline != null && deadline >= 0;
+        }
+    }
+
+    @Override
+    public Slice execute() {
+        synchronized (state.lock()) {
+            var keys = arguments.stream().map(this::key).filter(it -> it.value != null).toList();
+            var reply = write.execute();
+            for (var before : keys) {
+                var after = key(before.name);
+                if (after.size != before.size) {
+                    state.base().markKeyModified(before.name);
+                }
+                if (after.value == null || after.expires() || !before.expires()) {
+                    continue;
+                }
+                if (name.startsWith("eval")) {
+                    // The script may have called PERSIST, so the right expiry time is unknown.
+                    if (after.value == before.value) {
+                        reply =
+                                CommandFilter.refuse(
+                                        state,
+                                        "scripts that change an expiring key and set no new expiry",
+                                        name,
+                                        arguments);
+                    }
+                } else if (!CLEARING.contains(name) && !name.endsWith("store")) {
+                    state.base().setDeadline(before.name, before.deadline);
+                }
+            }
+            return reply;
+        }
+    }
+
+    private Key key(Slice key) {
+        var value = state.base().getValue(key);
+        int size =
+                switch (value) {
+                    case RMList list -> list.getStoredData().size();
+                    case RMSet set -> set.getStoredData().size();
+                    case RMZSet set -> set.size();
+                    case null, default -> 0;
+                };
+        return new Key(key, value, size, state.base().getDeadline(key));
+    }
+}
