@@ -19,13 +19,13 @@ import java.time.Duration;
 /// A node as the host of one start of a native program. Its steps are events of the program, so
 /// they stand still while the node is paused.
 final class NativePlatform implements SimulatedHost {
-    private final NativeProcess process;
+    private final SupervisedProcess process;
     private final Node node;
     private final ThreadWakeups wakeups;
     private final RandomStream random;
     private final long nanoTimeOrigin;
 
-    NativePlatform(NativeProcess process, Duration stepTime) {
+    NativePlatform(SupervisedProcess process, Duration stepTime) {
         this.process = process;
         node = process.host();
         wakeups =

@@ -42,20 +42,20 @@ public record NativeSpec(
 
     @Override
     public Guest settle(String name, World world) {
-        return new NativeProcess(name, world, this);
+        return new SupervisedProcess(name, world, this);
     }
 
     /// Adds every system call of the native programs to the trace.
     public static void traceCalls(World world) {
-        processes(world).forEach(NativeProcess::traceCalls);
+        processes(world).forEach(SupervisedProcess::traceCalls);
     }
 
     /// Ends the real processes of a run that is over.
     public static void discardProcesses(World world) {
-        processes(world).forEach(NativeProcess::discard);
+        processes(world).forEach(SupervisedProcess::discard);
     }
 
-    private static Stream<NativeProcess> processes(World world) {
-        return world.nodes().stream().flatMap(node -> node.residents(NativeProcess.class));
+    private static Stream<SupervisedProcess> processes(World world) {
+        return world.nodes().stream().flatMap(node -> node.residents(SupervisedProcess.class));
     }
 }

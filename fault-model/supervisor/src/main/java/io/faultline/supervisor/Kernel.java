@@ -6,6 +6,7 @@ import io.faultline.supervisor.file.HostFiles;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.SharedPages;
 
@@ -20,6 +21,7 @@ final class Kernel {
     private final SimulatedHost host;
     private final RealSystem real = new RealSystem();
     private final SharedPages shared = new SharedPages(real);
+    private final ProcessorAffinity affinity = new ProcessorAffinity(real);
     private final GuestClock clock;
     private final Scheduler scheduler;
     private final ProcessTable processes;
@@ -96,6 +98,10 @@ final class Kernel {
 
     SharedPages shared() {
         return shared;
+    }
+
+    ProcessorAffinity affinity() {
+        return affinity;
     }
 
     GuestClock clock() {

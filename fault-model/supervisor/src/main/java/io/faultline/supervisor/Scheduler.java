@@ -129,6 +129,7 @@ final class Scheduler {
     }
 
     private void run(GuestThread thread) {
+        kernel.affinity().apply(thread.tracee);
         int signal = 0;
         while (true) {
             var stop = resume(thread, signal);
@@ -226,7 +227,7 @@ final class Scheduler {
                     kernel.host()
                             .after(
                                     clock.lead() + clock.remaining(call.deadline),
-                                    () -> tracer.accept(() -> expire(call)));
+                                    () -> expire(call));
         }
     }
 

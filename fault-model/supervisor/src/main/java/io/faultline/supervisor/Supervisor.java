@@ -4,6 +4,7 @@ import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.HostFiles;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.SharedPages;
 import io.faultline.supervisor.ptrace.TracerThread;
@@ -62,7 +63,9 @@ public final class Supervisor {
     /// Runs kernel code on the tracer thread, unless the processes have ended.
     private void enter(Runnable action) {
         if (!isClosed) {
+            int processor = ProcessorAffinity.current();
             tracer.run(() -> {
+                kernel.affinity().follow(processor);
                 kernel.clock().synchronize();
                 action.run();
             });

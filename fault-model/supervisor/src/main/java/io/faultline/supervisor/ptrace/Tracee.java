@@ -53,6 +53,9 @@ public final class Tracee {
     private boolean isInterrupted;
     private Tracee clone;
 
+    /// The processor to which [ProcessorAffinity] has pinned it; -1 for none.
+    int processor = -1;
+
     Tracee(RealSystem real, int tid, boolean isFiltered) {
         this.real = real;
         this.tid = tid;

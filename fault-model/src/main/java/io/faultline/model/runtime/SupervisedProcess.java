@@ -16,7 +16,13 @@ import java.util.Optional;
 
 /// The events of a [NativeSpec].
 @Entity
-class NativeProcess extends HostedProcess {
+class SupervisedProcess extends HostedProcess {
+    /// How many nanoseconds a graceful stop may take before the program is killed, as with `docker
+    /// stop`.
+    private static final long STOP_TIMEOUT = 10_000_000_000L;
+
+    private static final int SIGKILL = 9;
+
     private final NativeSpec spec;
     private final HostDisks disks;
     private final Path root;
@@ -25,11 +31,12 @@ class NativeProcess extends HostedProcess {
     private final Path memory;
 
     private HostFiles files;
+    private NativePlatform platform;
     private Supervisor supervisor;
     private Optional<SocketFilter> filter = Optional.empty();
     private boolean tracesCalls;
 
-    NativeProcess(String name, World world, NativeSpec spec) {
+    SupervisedProcess(String name, World world, NativeSpec spec) {
         super(
                 name,
                 world,
@@ -53,7 +60,7 @@ class NativeProcess extends HostedProcess {
             disks.completeBeforeCopy(spec.node().name(), files::copyAll);
         }
         FileTree.empty(memory);
-        var platform = new NativePlatform(this, spec.stepTime());
+        platform = new NativePlatform(this, spec.stepTime());
         filter =
                 spec.launch()
                         .filter()
@@ -90,7 +97,9 @@ class NativeProcess extends HostedProcess {
 
     @Override
     void terminate() {
-        supervisor.signal(spec.launch().stopSignal());
+        var stopping = supervisor;
+        stopping.signal(spec.launch().stopSignal());
+        platform.after(STOP_TIMEOUT, () -> stopping.signal(SIGKILL));
     }
 
     @Override

@@ -1,0 +1,104 @@
+package io.faultline.benchmark;
+
+import io.faultline.scenario.Sketch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/// Compares the processor time per seed of the service examples on the real servers and on the
+/// substitutes. Both alternate in one warm worker, in rounds of the same seeds.
+///
+/// Usage, from the root of the repository: `ServerCost [EXAMPLE]...`
+public final class ServerCost {
+    private static final int ROUNDS = 5;
+    private static final int SEEDS = 6;
+    private static final double TICKS_PER_SECOND = 100;
+
+    /// The fields `utime` to `cstime` of `/proc/PID/stat`, counted after the command's name.
+    private static final int FIRST_TIME = 11;
+
+    private static final int TIMES = 4;
+
+    private ServerCost() {}
+
+    public static void main(String... arguments) throws IOException {
+        var examples =
+                arguments.length == 0
+                        ? List.of("lost-update", "outbox", "redis-lock")
+                        : List.of(arguments);
+        for (var example : examples) {
+            var file = Path.of("docs/examples/applications", example, example + ".yaml");
+            var fixed = Sketch.of(Source.of(file)).with("fixed", "true");
+            var real = new ArrayList<Double>();
+            var substitute = new ArrayList<Double>();
+            for (int round = 0; round <= ROUNDS; round++) {
+                real.add(secondsPerSeed(withSubstitute(fixed, "never")));
+                substitute.add(secondsPerSeed(withSubstitute(fixed, "always")));
+            }
+            var one = warm(real);
+            var other = warm(substitute);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%-12s real %s  substitute %s  ratio %.2f%n",
+                    example,
+                    text(one),
+                    text(other),
+                    one.get(ROUNDS / 2) / other.get(ROUNDS / 2));
+        }
+    }
+
+    private static Sketch withSubstitute(Sketch sketch, String use) {
+        var programs = sketch.scenario().programs().orElseThrow();
+        var changed = sketch;
+        for (var name : programs.programs().keySet()) {
+            if (programs.service(name).filter(it -> it.hasSubstitute()).isPresent()) {
+                changed =
+                        changed.with("programs." + name + ".server", "{ substitute: " + use + " }");
+            }
+        }
+        return changed;
+    }
+
+    private static double secondsPerSeed(Sketch sketch) throws IOException {
+        double before = processorSeconds();
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            sketch.run(seed).mustHold();
+        }
+        return (processorSeconds() - before) / SEEDS;
+    }
+
+    /// Of this JVM, its workers, and all processes that they have reaped.
+    private static double processorSeconds() throws IOException {
+        var processes = new ArrayList<>(ProcessHandle.current().children().toList());
+        processes.add(ProcessHandle.current());
+        long ticks = 0;
+        for (var process : processes) {
+            var stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+            var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+            ticks +=
+                    IntStream.range(FIRST_TIME, FIRST_TIME + TIMES)
+                            .mapToLong(i -> Long.parseLong(fields[i]))
+                            .sum();
+        }
+        return ticks / TICKS_PER_SECOND;
+    }
+
+    /// The sorted rounds, without the first.
+    private static List<Double> warm(List<Double> rounds) {
+        return rounds.stream().skip(1).sorted().toList();
+    }
+
+    private static String text(List<Double> sorted) {
+        return String.format(
+                Locale.ROOT,
+                "%.2f s (%.2f to %.2f)",
+                sorted.get(ROUNDS / 2),
+                sorted.getFirst(),
+                sorted.getLast());
+    }
+}

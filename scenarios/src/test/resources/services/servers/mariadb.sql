@@ -1,0 +1,2 @@
+CREATE DATABASE shop;
+CREATE TABLE shop.ids (id INT PRIMARY KEY);

@@ -1,0 +1,1 @@
+CREATE TABLE ids (id INT PRIMARY KEY);
