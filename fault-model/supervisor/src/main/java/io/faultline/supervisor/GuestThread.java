@@ -15,8 +15,14 @@ final class GuestThread {
     /// The word that is cleared when it exits; 0 for none.
     long clearOnExit;
 
+    /// How often in a row it was found in a loop that changes nothing.
+    int spins;
+
     long cpuNanos;
+
+    /// Whether a step of it is posted or running.
     boolean isScheduled;
+
     boolean isGone;
 
     GuestThread(int id, GuestProcess process, Tracee tracee) {

@@ -6,7 +6,6 @@ import io.faultline.supervisor.file.HostFiles;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
-import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.SharedPages;
 
@@ -14,14 +13,13 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /// The simulated operating system of one start of a host. Its parts find each other here.
 final class Kernel {
     private final SimulatedHost host;
     private final RealSystem real = new RealSystem();
     private final SharedPages shared = new SharedPages(real);
-    private final ProcessorAffinity affinity = new ProcessorAffinity(real);
+
     private final GuestClock clock;
     private final Scheduler scheduler;
     private final ProcessTable processes;
@@ -34,17 +32,15 @@ final class Kernel {
     private final CallTable calls;
     private final Set<String> refusals = new HashSet<>();
 
-    /// @param tracer runs its argument on the tracer thread
     Kernel(
             SimulatedHost host,
-            Consumer<Runnable> tracer,
-            SpinWatchdog watchdog,
+            Scheduler.Tracing tracing,
             NativeCommand command,
             HostFiles hostFiles,
             Map<String, String> defaults) {
         this.host = host;
         clock = new GuestClock(host, shared);
-        scheduler = new Scheduler(this, tracer, watchdog);
+        scheduler = new Scheduler(this, tracing);
         processes = new ProcessTable(this, new GuestLauncher(real, shared, host::random));
         signals = new Signals(this);
         futexes = new Futexes(scheduler);
@@ -98,10 +94,6 @@ final class Kernel {
 
     SharedPages shared() {
         return shared;
-    }
-
-    ProcessorAffinity affinity() {
-        return affinity;
     }
 
     GuestClock clock() {

@@ -2,10 +2,12 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.Stop;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -22,9 +24,15 @@ final class Scheduler {
     /// The average number of stops after which a thread is preempted.
     private static final int PREEMPT_EVERY = 50;
 
+    /// How long a thread sleeps that spins, in nanoseconds, and how often that doubles.
+    private static final long SPIN_SLEEP = 250_000;
+
+    private static final int MOST_DOUBLINGS = 8;
+
     private final Kernel kernel;
     private final Consumer<Runnable> tracer;
-    private final SpinWatchdog watchdog;
+    private final SpinDetector spins;
+    private final ProcessorAffinity affinity;
 
     /// The calls that are blocked, in the order in which they began to wait.
     private final Set<Call> blocked = new LinkedHashSet<>();
@@ -34,10 +42,16 @@ final class Scheduler {
 
     private boolean isStopped;
 
-    Scheduler(Kernel kernel, Consumer<Runnable> tracer, SpinWatchdog watchdog) {
+    /// The real threads behind the steps.
+    ///
+    /// @param tracer runs its argument on the tracer thread
+    record Tracing(Consumer<Runnable> tracer, SpinDetector spins, ProcessorAffinity affinity) {}
+
+    Scheduler(Kernel kernel, Tracing tracing) {
         this.kernel = kernel;
-        this.tracer = tracer;
-        this.watchdog = watchdog;
+        tracer = tracing.tracer;
+        spins = tracing.spins;
+        affinity = tracing.affinity;
     }
 
     /// No thread is scheduled from now on.
@@ -56,13 +70,18 @@ final class Scheduler {
 
     /// Has a thread run soon. One that is blocked retries its call.
     void wake(GuestThread thread) {
+        schedule(thread, 0);
+    }
+
+    private void schedule(GuestThread thread, long delay) {
         if (thread.isScheduled || thread.isGone || isStopped) {
             return;
         }
         forget(thread);
         thread.isScheduled = true;
         busy++;
-        kernel.host().schedule(kernel.clock().lead(), () -> tracer.accept(() -> step(thread)));
+        kernel.host()
+                .schedule(kernel.clock().lead() + delay, () -> tracer.accept(() -> step(thread)));
     }
 
     /// Ends a thread's wait without waking it.
@@ -118,29 +137,37 @@ final class Scheduler {
     }
 
     private void step(GuestThread thread) {
+        var delay =
+                !thread.isGone && (thread.call == null || attempt(thread.call))
+                        ? run(thread)
+                        : OptionalLong.empty();
         thread.isScheduled = false;
-        if (!thread.isGone && (thread.call == null || attempt(thread.call))) {
-            run(thread);
-        }
+        delay.ifPresent(nanos -> schedule(thread, nanos));
         busy--;
         if (busy == 0) {
             kernel.host().idle();
         }
     }
 
-    private void run(GuestThread thread) {
-        kernel.affinity().apply(thread.tracee);
+    /// @return the time until the thread's next step; empty if it has blocked or ended
+    private OptionalLong run(GuestThread thread) {
+        affinity.follow(thread.tracee);
         int signal = 0;
         while (true) {
-            var stop = resume(thread, signal);
+            var stopped = resume(thread, signal);
+            if (stopped.isEmpty()) {
+                return OptionalLong.of(SPIN_SLEEP << Math.min(thread.spins++, MOST_DOUBLINGS));
+            }
+            var stop = stopped.get();
+            thread.spins = 0;
             signal = 0;
             if (stop.isExit()) {
                 died(thread, stop);
-                return;
+                return OptionalLong.empty();
             }
             if (stop.isIntercepted()) {
                 if (!attempt(begin(thread))) {
-                    return;
+                    return OptionalLong.empty();
                 }
             } else if (stop.signal() == Signals.SIGSEGV
                     && thread.tracee.emulateTimestampRead(kernel.clock().monotonic())) {
@@ -150,24 +177,21 @@ final class Scheduler {
                 continue;
             }
             if (Long.remainderUnsigned(kernel.host().random(), PREEMPT_EVERY) == 0) {
-                wake(thread);
-                return;
+                return OptionalLong.of(0);
             }
         }
     }
 
-    private Stop resume(GuestThread thread, int signal) {
+    private Optional<Stop> resume(GuestThread thread, int signal) {
         kernel.clock().publish();
-        watchdog.resuming(thread.process.leader.tid());
-        var stop = thread.tracee.resume(signal);
-        watchdog.stopped();
+        var stop = spins.run(thread, signal);
         kernel.clock().collect();
         return stop;
     }
 
     /// The real kernel has ended the process, which a fatal signal makes it do.
     private void died(GuestThread thread, Stop stop) {
-        if (watchdog.hasKilled()) {
+        if (spins.hasKilled()) {
             kernel.host()
                     .abort(
                             "%s makes no progress: thread %s of %s (process %s) has computed for %s s without a system call, during which no other thread runs and virtual time stands still"
@@ -176,7 +200,7 @@ final class Scheduler {
                                             thread.id,
                                             thread.process.name(),
                                             thread.process.id,
-                                            watchdog.limit().toSeconds()));
+                                            spins.limit().toSeconds()));
             return;
         }
         int status = thread.tracee.exitStatus(stop);

@@ -3,6 +3,7 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.ptrace.SharedPages;
+import io.faultline.supervisor.ptrace.Tracee;
 
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class Signals {
     static final int LAST = 64;
 
     private static final int SIGCONT = 18;
-    private static final int SIGSTOP = 19;
+
     private static final int SIGTTOU = 22;
     private static final int SIGURG = 23;
     private static final int SIGWINCH = 28;
@@ -94,7 +95,7 @@ final class Signals {
         if (((state.ignored | IGNORED_BY_DEFAULT) & bit) != 0) {
             return false;
         }
-        if (number >= SIGSTOP && number <= SIGTTOU) {
+        if (number >= Tracee.SIGSTOP && number <= SIGTTOU) {
             kernel.unsupported("to stop a process with a signal", Errno.EINVAL);
             return false;
         }

@@ -7,10 +7,12 @@ import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// `getsockopt(2)` and `setsockopt(2)`. An option that the simulated network does not have fails
-/// with `ENOPROTOOPT`, as on a kernel that lacks it.
+/// with `ENOPROTOOPT`, as on a kernel that lacks it, unless it is known to be safe to ignore.
 final class SocketOptionCalls {
     private static final int SOL_SOCKET = 1;
     private static final int SO_TYPE = 3;
@@ -22,6 +24,17 @@ final class SocketOptionCalls {
 
     /// Stands for the options of other levels.
     private static final int OTHER = -1;
+
+    /// By level and name: `SO_PRIORITY`, `IP_RECVERR`, `TCP_CORK`, `TCP_DEFER_ACCEPT` and
+    /// `TCP_USER_TIMEOUT`. Every Linux has them, so programs such as glibc's resolver give up if
+    /// they fail.
+    private static final Set<List<Integer>> IGNORED =
+            Set.of(
+                    List.of(SOL_SOCKET, 12),
+                    List.of(0, 11),
+                    List.of(6, 3),
+                    List.of(6, 9),
+                    List.of(6, 18));
 
     private SocketOptionCalls() {}
 
@@ -42,6 +55,9 @@ final class SocketOptionCalls {
     static long set(Call call) {
         if (!(NetworkCalls.anySocket(call) instanceof InetSocket socket)) {
             return 0; // Buffer sizes and the like, which a local socket ignores.
+        }
+        if (IGNORED.contains(List.of(call.intArg(1), call.intArg(2)))) {
+            return 0;
         }
         long value = call.arg(3);
         return switch (socketOption(call)) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 
 /// The processes of one start of a host, which end together as those of a container do.
 public final class Supervisor {
+    private final ProcessorAffinity affinity = new ProcessorAffinity();
     private final TracerThread tracer;
     private Kernel kernel;
     private boolean isClosed;
@@ -26,11 +27,17 @@ public final class Supervisor {
             NativeCommand command,
             HostFiles files,
             Map<String, String> defaults) {
-        var watchdog = new SpinWatchdog(command.spinLimit());
-        tracer = new TracerThread("supervisor of " + host.name(), host::bind, watchdog::check);
+        var spins = new SpinDetector(command.spinLimit());
+        tracer = new TracerThread("supervisor of " + host.name(), host::bind, spins::check);
         try {
             tracer.run(() -> {
-                kernel = new Kernel(host, this::enter, watchdog, command, files, defaults);
+                kernel =
+                        new Kernel(
+                                host,
+                                new Scheduler.Tracing(this::enter, spins, affinity),
+                                command,
+                                files,
+                                defaults);
                 kernel.processes().startFirst(command);
             });
         } catch (RuntimeException e) {
@@ -63,12 +70,11 @@ public final class Supervisor {
     /// Runs kernel code on the tracer thread, unless the processes have ended.
     private void enter(Runnable action) {
         if (!isClosed) {
-            int processor = ProcessorAffinity.current();
-            tracer.run(() -> {
-                kernel.affinity().follow(processor);
-                kernel.clock().synchronize();
-                action.run();
-            });
+            affinity.during(() ->
+                    tracer.run(() -> {
+                        kernel.clock().synchronize();
+                        action.run();
+                    }));
             var code = kernel.processes().exitCode();
             if (code.isPresent() && !isClosed) {
                 kill();

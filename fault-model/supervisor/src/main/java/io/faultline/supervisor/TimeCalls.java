@@ -24,11 +24,11 @@ record TimeCalls(Kernel kernel) {
     /// A `timerfd_create(2)` descriptor.
     private static final class TimerFile extends EventCounter {
         private final IntervalTimer timer;
-        private final boolean isRealtime;
+        private final boolean followsRealtime;
 
         TimerFile(Kernel kernel, boolean isRealtime, int flags) {
             super(0, false, flags, kernel.scheduler()::recheck);
-            this.isRealtime = isRealtime;
+            followsRealtime = isRealtime;
             timer = new IntervalTimer(kernel, this::add);
         }
 
@@ -159,7 +159,9 @@ record TimeCalls(Kernel kernel) {
         var file = call.description(0, TimerFile.class, Errno.EINVAL);
         long delay = call.timespec(call.arg(2) + TIME_SIZE);
         if (delay != 0 && delay != Call.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
-            delay = Math.max(1, kernel.clock().remaining(new Deadline(file.isRealtime, delay)));
+            delay =
+                    Math.max(
+                            1, kernel.clock().remaining(new Deadline(file.followsRealtime, delay)));
         }
         if (call.arg(3) != 0) {
             call.writeTimespec(call.arg(3), file.timer.interval());

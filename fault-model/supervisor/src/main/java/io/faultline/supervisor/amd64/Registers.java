@@ -5,6 +5,9 @@ public final class Registers {
     /// How many 64-bit words they have.
     public static final int COUNT = 27;
 
+    /// The bytes of `struct user_fpregs_struct` without its padding.
+    public static final int FLOATING_POINT_SIZE = 416;
+
     private static final int RAX = 10;
     private static final int RCX = 11;
     private static final int RDX = 12;
@@ -19,16 +22,22 @@ public final class Registers {
 
     private final long[] words;
 
-    public Registers(long... words) {
-        this.words = words.clone();
+    private Registers(long... words) {
+        this.words = words;
     }
 
+    /// Takes over the words.
+    public static Registers of(long... words) {
+        return new Registers(words);
+    }
+
+    /// Not a copy.
     public long[] words() {
-        return words.clone();
+        return words;
     }
 
     public Registers copy() {
-        return new Registers(words);
+        return new Registers(words.clone());
     }
 
     public long callNumber() {

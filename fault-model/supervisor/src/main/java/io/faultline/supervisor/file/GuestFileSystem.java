@@ -73,7 +73,7 @@ public final class GuestFileSystem {
                 SystemCall.NEWFSTATAT,
                 RealSystem.AT_FDCWD,
                 real.path(path),
-                real.buffer().address(),
+                real.buffer(),
                 AT_SYMLINK_NOFOLLOW);
     }
 
@@ -84,11 +84,7 @@ public final class GuestFileSystem {
 
     Abi.Stat realStat(long descriptor) {
         real.checked(
-                SystemCall.NEWFSTATAT,
-                descriptor,
-                real.path(""),
-                real.buffer().address(),
-                AT_EMPTY_PATH);
+                SystemCall.NEWFSTATAT, descriptor, real.path(""), real.buffer(), AT_EMPTY_PATH);
         return Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
     }
 
@@ -328,10 +324,7 @@ public final class GuestFileSystem {
         for (long length = 1; length > 0; ) {
             length =
                     real.checked(
-                            SystemCall.GETDENTS64,
-                            descriptor,
-                            real.buffer().address(),
-                            RealSystem.BUFFER);
+                            SystemCall.GETDENTS64, descriptor, real.buffer(), RealSystem.BUFFER);
             DirectoryEntry.decode(Abi.struct(real.buffered(length)))
                     .forEach(entry -> found.put(entry.name(), entry));
         }

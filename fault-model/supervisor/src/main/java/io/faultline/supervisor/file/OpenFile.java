@@ -11,8 +11,6 @@ import io.faultline.supervisor.ptrace.RealSystem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -102,7 +100,7 @@ public final class OpenFile extends SeekableFile {
                 real.checked(
                         SystemCall.PREAD64,
                         descriptor,
-                        real.buffer().address(),
+                        real.buffer(),
                         Math.min(limit, RealSystem.BUFFER),
                         from));
     }
@@ -121,14 +119,9 @@ public final class OpenFile extends SeekableFile {
         int length = (int) announce(from, data.length);
         for (int done = 0; done < length; ) {
             int count = Math.min(length - done, RealSystem.BUFFER);
-            MemorySegment.copy(data, done, real.buffer(), ValueLayout.JAVA_BYTE, 0, count);
+            real.fillBuffer(data, done, count);
             long written =
-                    real.call(
-                            SystemCall.PWRITE64,
-                            descriptor,
-                            real.buffer().address(),
-                            count,
-                            from + done);
+                    real.call(SystemCall.PWRITE64, descriptor, real.buffer(), count, from + done);
             if (written <= 0) {
                 throw new UncheckedIOException(
                         new IOException(

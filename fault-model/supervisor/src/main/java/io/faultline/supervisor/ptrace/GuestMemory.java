@@ -5,8 +5,6 @@ import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 
 import java.io.ByteArrayOutputStream;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -35,20 +33,20 @@ public final class GuestMemory {
         for (int done = 0; done < length; done += RealSystem.BUFFER) {
             int count = Math.min(RealSystem.BUFFER, length - done);
             transfer(SystemCall.PROCESS_VM_READV, address + done, count);
-            MemorySegment.copy(real.buffer(), ValueLayout.JAVA_BYTE, 0, to, offset + done, count);
+            real.drainBuffer(to, offset + done, count);
         }
     }
 
     public void write(long address, byte[] from, int offset, int length) {
         for (int done = 0; done < length; done += RealSystem.BUFFER) {
             int count = Math.min(RealSystem.BUFFER, length - done);
-            MemorySegment.copy(from, offset + done, real.buffer(), ValueLayout.JAVA_BYTE, 0, count);
+            real.fillBuffer(from, offset + done, count);
             transfer(SystemCall.PROCESS_VM_WRITEV, address + done, count);
         }
     }
 
     private void transfer(SystemCall call, long address, int count) {
-        long vectors = real.words(real.buffer().address(), count, address, count);
+        long vectors = real.words(real.buffer(), count, address, count);
         ErrnoException.failIf(
                 real.call(call, tid, vectors, 1, vectors + 2 * Long.BYTES, 1, 0) != count,
                 Errno.EFAULT);

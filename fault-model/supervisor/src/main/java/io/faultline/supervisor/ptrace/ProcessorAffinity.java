@@ -1,33 +1,67 @@
 package io.faultline.supervisor.ptrace;
 
-import io.faultline.supervisor.amd64.SystemCall;
-
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/// Keeps the tracer thread and its guests on one processor. They never run at the same time, and
-/// waking another processor for each system call would cost more than the call.
+/// Keeps the simulation's thread, the tracer thread and the guests on one processor during a step.
+/// They never run at the same time, and waking another processor would cost more than a system
+/// call.
 ///
-/// The processor follows the simulation's thread, which Linux places freely, so several workers
-/// spread over the machine.
+/// Between steps Linux places the simulation's thread freely and the others follow it, so several
+/// workers spread over the machine. A call that fails only costs time.
 public final class ProcessorAffinity {
     private static final MethodHandle GET_PROCESSOR = RealSystem.function("sched_getcpu", 0);
+    private static final MethodHandle GET_AFFINITY = RealSystem.function("sched_getaffinity", 3);
+    private static final MethodHandle SET_AFFINITY = RealSystem.function("sched_setaffinity", 3);
 
-    /// After so many steps in a row on another processor, the guests move there.
-    private static final int PATIENCE = 200;
+    /// The size of `cpu_set_t`.
+    private static final long SIZE = 128;
 
-    /// The size of `cpu_set_t` in words.
-    private static final int WORDS = 16;
-
-    private final RealSystem real;
+    private final MemorySegment allowed = Arena.ofAuto().allocate(SIZE, Long.BYTES);
+    private final MemorySegment chosen = Arena.ofAuto().allocate(SIZE, Long.BYTES);
+    private final boolean isUsable;
     private int processor = -1;
-    private int stepsElsewhere = PATIENCE;
+    private int tracersProcessor = -1;
 
-    public ProcessorAffinity(RealSystem real) {
-        this.real = real;
+    public ProcessorAffinity() {
+        isUsable = invoke(GET_AFFINITY, 0, allowed) == 0;
     }
 
-    /// The processor of the calling thread.
-    public static int current() {
+    /// Runs a step, during which the calling thread stays on its processor.
+    public void during(Runnable step) {
+        int current = currentProcessor();
+        if (!isUsable || current < 0) {
+            step.run();
+            return;
+        }
+        if (current != processor) {
+            processor = current;
+            chosen.fill((byte) 0)
+                    .setAtIndex(ValueLayout.JAVA_LONG, current / Long.SIZE, 1L << current);
+        }
+        invoke(SET_AFFINITY, 0, chosen);
+        try {
+            step.run();
+        } finally {
+            invoke(SET_AFFINITY, 0, allowed);
+        }
+    }
+
+    /// Moves the calling tracer thread and a guest to the processor of the step.
+    public void follow(Tracee tracee) {
+        if (tracersProcessor != processor) {
+            tracersProcessor = processor;
+            invoke(SET_AFFINITY, 0, chosen);
+        }
+        if (tracee.processor != processor) {
+            tracee.processor = processor;
+            invoke(SET_AFFINITY, tracee.tid(), chosen);
+        }
+    }
+
+    private static int currentProcessor() {
         try {
             return (int) (long) GET_PROCESSOR.invokeExact();
         } catch (Throwable e) {
@@ -35,30 +69,11 @@ public final class ProcessorAffinity {
         }
     }
 
-    /// Called on the tracer thread for each step.
-    ///
-    /// @param caller the processor of the simulation's thread
-    public void follow(int caller) {
-        stepsElsewhere = caller == processor ? 0 : stepsElsewhere + 1;
-        if (stepsElsewhere > PATIENCE && caller >= 0 && caller < WORDS * Long.SIZE) {
-            processor = caller;
-            stepsElsewhere = 0;
-            pin(0);
+    private static int invoke(MethodHandle function, long tid, MemorySegment set) {
+        try {
+            return (int) (long) function.invokeExact(tid, SIZE, set.address());
+        } catch (Throwable e) {
+            throw new AssertionError(e);
         }
-    }
-
-    /// Moves a thread to the processor, unless it is there.
-    public void apply(Tracee tracee) {
-        if (tracee.processor != processor) {
-            tracee.processor = processor;
-            pin(tracee.tid());
-        }
-    }
-
-    /// A failure only costs time.
-    private void pin(int tid) {
-        var mask = new long[WORDS];
-        mask[processor / Long.SIZE] = 1L << processor;
-        real.call(SystemCall.SCHED_SETAFFINITY, tid, WORDS * Long.BYTES, real.words(mask));
     }
 }

@@ -10,6 +10,9 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -40,6 +43,14 @@ public final class RealSystem implements AutoCloseable {
     private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, 32);
     private final MemorySegment[] paths = {arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)};
     private int nextPath;
+
+    /// Views for bulk copies, which the first-tier compiler makes faster than those of segments.
+    private final ByteBuffer bufferBytes = buffer.asByteBuffer();
+
+    private final LongBuffer wordLongs =
+            words.asByteBuffer().order(ByteOrder.nativeOrder()).asLongBuffer();
+    private final long bufferAddress = buffer.address();
+    private final long wordsAddress = words.address();
 
     /// A function of the C library whose parameters and result are all passed as 64-bit words.
     @SuppressWarnings("restricted")
@@ -93,28 +104,38 @@ public final class RealSystem implements AutoCloseable {
         return ErrnoException.check(call(call, arguments));
     }
 
-    /// Native memory for the data of one call.
-    public MemorySegment buffer() {
-        return buffer;
+    /// The address of native memory for the data of one call.
+    public long buffer() {
+        return bufferAddress;
+    }
+
+    /// Copies bytes to the beginning of the [#buffer].
+    public void fillBuffer(byte[] from, int offset, int length) {
+        bufferBytes.put(0, from, offset, length);
+    }
+
+    /// Copies bytes from the beginning of the [#buffer].
+    void drainBuffer(byte[] to, int offset, int length) {
+        bufferBytes.get(0, to, offset, length);
     }
 
     /// A copy of the beginning of the [#buffer].
     public byte[] buffered(long length) {
         var bytes = new byte[(int) length];
-        MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, bytes.length);
+        drainBuffer(bytes, 0, bytes.length);
         return bytes;
     }
 
     /// Stores a small structure, and returns its address. The next one replaces it.
     public long words(long... values) {
-        MemorySegment.copy(values, 0, words, ValueLayout.JAVA_LONG, 0, values.length);
-        return words.address();
+        wordLongs.put(0, values);
+        return wordsAddress;
     }
 
     /// The first words of the structure at [#words(long...)].
     long[] readWords(int count) {
         var values = new long[count];
-        MemorySegment.copy(words, ValueLayout.JAVA_LONG, 0, values, 0, count);
+        wordLongs.get(0, values);
         return values;
     }
 

@@ -6,6 +6,8 @@ import io.faultline.supervisor.amd64.Vdso;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /// The memory that the supervisor shares with all guests of a host: the clock, the [Vdso], and room
 /// for the arguments of injected calls. It is a `memfd`, so it ends with its last user.
@@ -28,6 +30,7 @@ public final class SharedPages implements AutoCloseable {
     private final RealSystem real;
     private final long file;
     private final MemorySegment pages;
+    private final ByteBuffer clock;
 
     @SuppressWarnings("restricted")
     public SharedPages(RealSystem real) {
@@ -39,6 +42,7 @@ public final class SharedPages implements AutoCloseable {
                                 real.checked(
                                         SystemCall.MMAP, 0, SIZE, READ_WRITE, MAP_SHARED, file, 0))
                         .reinterpret(SIZE);
+        clock = pages.asByteBuffer().order(ByteOrder.nativeOrder());
         MemorySegment.copy(Vdso.image(), 0, pages, ValueLayout.JAVA_BYTE, Abi.PAGE, Abi.PAGE);
     }
 
@@ -62,14 +66,14 @@ public final class SharedPages implements AutoCloseable {
     ///
     /// @param reads how often they may read it before they stop
     public void setClock(long monotonic, long realtimeOffset, long reads) {
-        pages.set(ValueLayout.JAVA_LONG, Vdso.MONOTONIC, monotonic);
-        pages.set(ValueLayout.JAVA_LONG, Vdso.REALTIME_OFFSET, realtimeOffset);
-        pages.set(ValueLayout.JAVA_LONG, Vdso.BUDGET, reads);
+        clock.putLong(Vdso.MONOTONIC, monotonic);
+        clock.putLong(Vdso.REALTIME_OFFSET, realtimeOffset);
+        clock.putLong(Vdso.BUDGET, reads);
     }
 
     /// The monotonic clock, which the guests' reads have advanced.
     public long clock() {
-        return pages.get(ValueLayout.JAVA_LONG, Vdso.MONOTONIC);
+        return clock.getLong(Vdso.MONOTONIC);
     }
 
     /// Stores a path, and returns its address in a guest.

@@ -6,6 +6,8 @@ import io.faultline.supervisor.amd64.Instructions;
 import io.faultline.supervisor.amd64.Registers;
 import io.faultline.supervisor.amd64.SystemCall;
 
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
@@ -14,11 +16,24 @@ public final class Tracee {
     /// The size of `siginfo_t`.
     public static final int SIGNAL_INFO_SIZE = 128;
 
+    /// Reserved for [#requestStop].
+    public static final int SIGSTOP = 19;
+
+    static final int SIGTRAP = 5;
+
+    /// The `si_code` of a single step.
+    static final int TRAP_TRACE = 2;
+
+    private static final MethodHandle RAW_CALL =
+            RealSystem.function("syscall", 3, Linker.Option.firstVariadicArg(1));
+
     private static final int PEEKTEXT = 1;
     private static final int POKETEXT = 4;
     private static final int CONT = 7;
+    private static final int SINGLESTEP = 9;
     private static final int GETREGS = 12;
     private static final int SETREGS = 13;
+    private static final int GETFPREGS = 14;
     private static final int SYSCALL = 24;
     private static final int GETEVENTMSG = 0x4201;
     private static final int GETSIGINFO = 0x4202;
@@ -105,6 +120,42 @@ public final class Tracee {
         }
         isInterrupted = false;
         return stop;
+    }
+
+    /// Makes the running thread stop with [#SIGSTOP]. Any thread may call this.
+    public void requestStop() {
+        try {
+            long _ =
+                    (long)
+                            RAW_CALL.invokeExact(
+                                    (long) SystemCall.TKILL.number(), (long) tid, (long) SIGSTOP);
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    Stop step() {
+        return request(SINGLESTEP, 0);
+    }
+
+    boolean isBeforeSystemCall() {
+        return Instructions.findSystemCall(code(fetch())) == 0;
+    }
+
+    /// The beginning of the next instruction; zeros if the thread has jumped to an invalid address.
+    private byte[] code(Registers current) {
+        try {
+            return memory.read(current.instructionPointer(), Instructions.LOOKAHEAD);
+        } catch (ErrnoException _) {
+            return new byte[Instructions.LOOKAHEAD];
+        }
+    }
+
+    /// The general and the floating-point registers.
+    byte[] allRegisters() {
+        ptrace(GETREGS, 0, real.buffer());
+        ptrace(GETFPREGS, 0, real.buffer() + Registers.COUNT * Long.BYTES);
+        return real.buffered(Registers.COUNT * Long.BYTES + Registers.FLOATING_POINT_SIZE);
     }
 
     /// Has the real kernel execute a call for this thread. The thread then needs [#finish] or
@@ -213,14 +264,7 @@ public final class Tracee {
     /// If the thread has trapped on reading the time stamp counter, completes that instruction.
     public boolean emulateTimestampRead(long cycles) {
         var trapped = fetch();
-        int length;
-        try {
-            length =
-                    Instructions.timestampReadLength(
-                            memory.read(trapped.instructionPointer(), Instructions.LOOKAHEAD));
-        } catch (ErrnoException _) {
-            return false; // It has jumped to an invalid address.
-        }
+        int length = Instructions.timestampReadLength(code(trapped));
         if (length > 0) {
             store(trapped.afterTimestampRead(cycles, length));
         }
@@ -302,7 +346,7 @@ public final class Tracee {
 
     private Registers fetch() {
         ptrace(GETREGS, 0, real.words());
-        return new Registers(real.readWords(Registers.COUNT));
+        return Registers.of(real.readWords(Registers.COUNT));
     }
 
     private void store(Registers values) {

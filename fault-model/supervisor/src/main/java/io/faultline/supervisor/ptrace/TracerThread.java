@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 /// The one thread from which Linux accepts `ptrace` requests for a host's guests. Callers hand it a
 /// task and wait, so only one of the two runs at a time. When it ends, Linux kills the guests.
 public final class TracerThread {
-    private static final long WATCH_PERIOD_MILLIS = 500;
+    private static final long WATCH_PERIOD_MILLIS = 10;
 
     private final Semaphore submitted = new Semaphore(0);
     private final Semaphore finished = new Semaphore(0);
@@ -19,7 +19,7 @@ public final class TracerThread {
     private boolean isLast;
 
     /// @param context wraps the thread's whole work
-    /// @param watchdog called twice a second, in real time, while a caller waits
+    /// @param watchdog called every 10 ms of real time, while a caller waits
     public TracerThread(String name, UnaryOperator<Runnable> context, Runnable watchdog) {
         this.watchdog = watchdog;
         thread = new Thread(context.apply(this::serve), name);

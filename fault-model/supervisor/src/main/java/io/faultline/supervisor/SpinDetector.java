@@ -1,0 +1,108 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.ptrace.SpinProbe;
+import io.faultline.supervisor.ptrace.Stop;
+import io.faultline.supervisor.ptrace.Tracee;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// Runs a thread's own code, and watches for loops without a system call. Other threads and virtual
+/// time stand still meanwhile, so a loop that waits for them would never end.
+///
+/// A thread that computes for long is interrupted and examined by a [SpinProbe]. If that finds no
+/// cycle before the limit, the process is killed. Both go by processor time, so that a loaded
+/// machine makes no difference.
+final class SpinDetector {
+    /// Linux counts in ticks of 10 ms, so this is the least that proves that the thread has run.
+    private static final Duration FIRST_PROBE = Duration.ofMillis(20);
+
+    private final Duration limit;
+
+    /// The thread that runs its own code now, or null.
+    private GuestThread running;
+
+    private long runs;
+    private long watchedRun;
+    private Duration usedBefore = Duration.ZERO;
+    private Duration nextProbe = FIRST_PROBE;
+    private boolean isStopRequested;
+    private boolean hasKilled;
+
+    SpinDetector(Duration limit) {
+        this.limit = limit;
+    }
+
+    /// Runs a thread until it stops.
+    ///
+    /// @param signal to deliver; 0 for none
+    /// @return empty if it is in a loop that only another thread or a signal can end
+    Optional<Stop> run(GuestThread thread, int signal) {
+        var tracee = thread.tracee;
+        synchronized (this) {
+            runs++;
+        }
+        boolean probes = thread.spins > 0 && signal == 0;
+        for (int pending = signal; ; pending = 0) {
+            if (probes) {
+                var probe = new SpinProbe(tracee);
+                if (probe.findCycle()) {
+                    return Optional.empty();
+                }
+                if (probe.stop().isPresent()) {
+                    return probe.stop();
+                }
+            }
+            setRunning(thread);
+            var stop = tracee.resume(pending);
+            boolean wasRequested = setRunning(null);
+            probes = stop.signal() == Tracee.SIGSTOP;
+            if (wasRequested && stop.isIntercepted()) {
+                tracee.restart(); // The pending stop must not disturb the call.
+            } else if (!probes) {
+                return Optional.of(stop);
+            }
+        }
+    }
+
+    /// @return whether a stop was requested since the last call
+    private synchronized boolean setRunning(GuestThread thread) {
+        boolean wasRequested = isStopRequested;
+        isStopRequested = false;
+        running = thread;
+        return wasRequested;
+    }
+
+    /// Called now and then by the thread that waits for the tracer.
+    synchronized void check() {
+        if (running != null) {
+            ProcessHandle.of(running.process.leader.tid()).ifPresent(this::check);
+        }
+    }
+
+    private void check(ProcessHandle process) {
+        var total = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        if (runs != watchedRun) {
+            watchedRun = runs;
+            usedBefore = total;
+            nextProbe = FIRST_PROBE;
+        }
+        var used = total.minus(usedBefore);
+        if (used.compareTo(limit) > 0) {
+            hasKilled = true;
+            process.destroyForcibly();
+        } else if (used.compareTo(nextProbe) >= 0) {
+            nextProbe = used.multipliedBy(2);
+            isStopRequested = true;
+            running.tracee.requestStop();
+        }
+    }
+
+    synchronized boolean hasKilled() {
+        return hasKilled;
+    }
+
+    Duration limit() {
+        return limit;
+    }
+}
