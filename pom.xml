@@ -229,7 +229,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jit} ${test.memory} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+          <argLine>${test.jit} ${test.memory} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
           <!-- Two classes at a time in one JVM, which compiles the hot code once for both. A test that changes what the whole JVM has, such as the locale, is @Isolated. -->
           <properties>
             <configurationParameters>

@@ -2,7 +2,6 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
 
@@ -13,7 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -33,20 +31,14 @@ class ServicesTest {
     }
 
     private static List<String> printed(Run run) {
-        var lines = new ArrayList<String>();
-        for (var entry : run.result().trace().only(Printed.class)) {
-            if (entry.actor().equals("client")) {
-                lines.add(((Printed) entry.what()).line());
-            }
-        }
-        return lines;
+        return ServerScenarios.printed(run, "client");
     }
 
     @Test
     void theSubstitutesAnswerLikeTheRealServersExceptWhereADifferenceIsMarked() {
         var recorded = Golden.read(DIRECTORY.resolve("real-answers.txt")).lines().toList();
         var real = recorded.stream().filter(line -> !line.startsWith("#")).toList();
-        var own = printed(scenario("comparison.yaml").run());
+        var own = printed(ServerScenarios.withSubstitute("comparison.yaml", "always").run());
         assertThat(own.stream().map(line -> line.split("\t")[0]))
                 .containsExactlyElementsOf(real.stream().map(line -> line.split("\t")[0]).toList());
         assertThat(
@@ -93,7 +85,7 @@ class ServicesTest {
         return """
         # Substitutes and real servers
 
-        %s answered these %s requests; the [substitutes](../guide/services.md) gave the same answer to %s.
+        %s answered these %s requests; the [substitutes](../guide/native-servers.md#substitutes) gave the same answer to %s.
         A and B are pgjdbc sessions; R, S and T are Redis connections. Errors are compared by their code.
         `scenarios/src/test/resources/services/record.sh` records the real answers, and `ServicesTest` generates this table.
         [Disk faults](#disk-faults) and [RocksDB](#rocksdb) follow below it.
@@ -110,100 +102,27 @@ class ServicesTest {
     }
 
     @Test
-    void currentDriversAndFrameworksWorkUnmodified() {
-        var run = scenario("drivers/drivers.yaml").run();
-        assertThat(printed(run))
-                .filteredOn(line -> line.startsWith("result of "))
-                .containsExactly(
-                        "result of flyway: 2 then 0",
-                        "result of pgjdbc: 91 values",
-                        "result of batch: [1, 1, 0] a b",
-                        "result of hibernate validate: [9.90, 1970-01-01T00:00:01Z, 1,"
-                                + " FOREIGN_KEY]",
-                        "result of hibernate update: [9.90, 1970-01-01T00:00:01Z, 1, FOREIGN_KEY]",
-                        "result of hibernate create: [9.90, 1970-01-01T00:00:01Z, 1, FOREIGN_KEY]",
-                        "result of lettuce: [OK, 1]",
-                        "result of jedis: [a, 2]");
-        assertThat(run.mustHold().summary())
-                .contains("substitute for PostgreSQL", "substitute for Redis");
-    }
+    void theRealServersGiveEveryRecordedAnswer() {
+        var recorded =
+                Golden.read(DIRECTORY.resolve("real-answers.txt"))
+                        .lines()
+                        .filter(line -> !line.startsWith("#"));
 
-    @ParameterizedTest
-    @CsvSource({
-        "crash, 200ms, atomic",
-        "crash, 200ms, locking",
-        "kill, 200ms, atomic",
-        "disk-error, 200ms, locking",
-        "disk-full, 3s, atomic"
-    })
-    void aCommittedTransactionSurvivesAndNoOtherLeavesATrace(
-            String fault, String lasts, String mode) {
-        scenario("ledger.yaml")
-                .with("mode", mode)
-                .fault(
-                        "{ every: 4s, jitter: 0s..1s, for: %s, %s: { nodes: [db] } }"
-                                .formatted(lasts, fault))
-                .run()
-                .mustHold();
-    }
-
-    /// With a slow disk, most power failures come during an `fsync`.
-    @Test
-    void aPowerFailureDuringACommitLosesNothingThatWasAcknowledgedAndIsReproducible() {
-        var scenario =
-                scenario("ledger.yaml")
-                        .fault("{ at: 2s, for: 50s, slow-disk: { nodes: [db], factor: 50 } }")
-                        .fault("{ every: 4s, jitter: 0s..1s, for: 200ms, crash: { nodes: [db] } }");
-        assertThat(scenario.run(2).mustHold().remains().eventHash())
-                .isEqualTo(scenario.run(2).remains().eventHash());
-    }
-
-    @Test
-    void anUpdateCanBeLostUnderReadCommitted() {
-        assertThat(printed(scenario("ledger.yaml").with("mode", "racy").run()))
-                .contains("lost rows 0")
-                .anyMatch(line -> line.matches("lost updates [1-9]\\d*"));
+        assertThat(
+                        printed(
+                                ServerScenarios.withSubstitute("comparison.yaml", "never")
+                                        .run()
+                                        .mustHold()))
+                .containsExactlyElementsOf(recorded.toList());
     }
 
     private static Sketch keys(String... commands) {
-        return scenario("keys.yaml")
+        return ServerScenarios.withSubstitute("keys.yaml", "always")
                 .with("programs.client.arguments", "['" + String.join("', '", commands) + "']");
     }
 
-    @ParameterizedTest
-    @CsvSource({"crash, :0", "kill, :0", "graceful-stop, :6"})
-    void redisKeepsRecentKeysOnlyIfItIsStoppedGracefully(String fault, String kept) {
-        var run =
-                keys(
-                                "SET a 1 EX 15",
-                                "HSET b f 1",
-                                "RPUSH c 1",
-                                "SADD d 1",
-                                "ZADD e 1 m",
-                                "XADD f * k v",
-                                "10",
-                                "DBSIZE",
-                                "6",
-                                "EXISTS a")
-                        .fault("{ at: 5s, for: 1s, " + fault + ": { nodes: [cache] } }")
-                        .run()
-                        .mustHold();
-        assertThat(printed(run)).endsWith("DBSIZE -> " + kept, "EXISTS a -> :0");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"3500, :0", "3700, :1"})
-    void redisSavesASingleChangeAfterAnHour(int crash, String kept) {
-        var run =
-                keys("SET a 1", "3800", "EXISTS a")
-                        .chaos("3900s")
-                        .fault("{ at: " + crash + "s, for: 1s, crash: { nodes: [cache] } }")
-                        .run();
-        assertThat(printed(run)).endsWith("EXISTS a -> " + kept);
-    }
-
     @Test
-    void redisAcknowledgesNoWriteWhileItSavesItsLastSnapshot() {
+    void theRedisSubstituteAcknowledgesNoWriteWhileItSavesItsLastSnapshot() {
         var run =
                 keys("SET a 1", "4", "SET b 1", "12", "EXISTS a")
                         .fault("{ at: 4s, for: 6s, slow-disk: { nodes: [cache], factor: 1000 } }")
@@ -211,35 +130,6 @@ class ServicesTest {
                         .run();
         assertThat(printed(run))
                 .containsExactly("SET a 1 -> +OK", "SET b 1 -> null", "EXISTS a -> :1");
-    }
-
-    @Test
-    void redisDoesNotStartFromACorruptSnapshot() {
-        keys("SET a 1", "SAVE")
-                .fault("{ at: 0s, for: 3s, disk-corruption: { nodes: [cache] } }")
-                .fault("{ at: 5s, for: 1s, kill: { nodes: [cache] } }")
-                .observed("{ by: cache, printed: { line: /Wrong RDB checksum/ } }")
-                .run()
-                .mustHold();
-    }
-
-    /// A failed `fsync` leaves a record in the page cache that no later `fsync` would persist.
-    @Test
-    void aCommitSurvivesAPowerFailureAfterAFailedSyncAndAKill() {
-        var scenario = scenario("ledger.yaml");
-        for (int second = 4; second < 50; second += 5) {
-            scenario =
-                    scenario.fault(
-                                    "{ at: %ss, for: 500ms, disk-error: { nodes: [db] } }"
-                                            .formatted(second))
-                            .fault(
-                                    "{ at: %sms, for: 200ms, kill: { nodes: [db] } }"
-                                            .formatted(1000 * second + 400))
-                            .fault(
-                                    "{ at: %ss, for: 200ms, crash: { nodes: [db] } }"
-                                            .formatted(second + 3));
-        }
-        scenario.run().mustHold();
     }
 
     @Test

@@ -21,6 +21,7 @@ class ValidationPartsTest {
             List.of(
                     "simulation-kernel",
                     "fault-model/jvm",
+                    "fault-model/supervisor",
                     "fault-model",
                     "reports",
                     "scenarios/guest",

@@ -118,7 +118,12 @@ public sealed interface ProgramObserved extends OfPart {
                     + " in the reruns of `check --determinism`")
     @Sentence(about = TRUTH, value = "thread {thread}: {name}({arguments}) = {result}")
     record SystemCallReturned(int thread, String name, String arguments, long result)
-            implements ProgramObserved {}
+            implements ProgramObserved {
+        @Override
+        public String toString() {
+            return "thread " + thread + ": " + name + "(" + arguments + ") = " + result;
+        }
+    }
 
     @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")

@@ -1,6 +1,7 @@
 package io.faultline.benchmark;
 
 import io.faultline.scenario.Sketch;
+import io.faultline.scenario.Source;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Environments in the cache that each hold one package from conda-forge. The user's own
 /// `micromamba`, `mamba` or `conda` creates them, so its mirrors and proxies apply.
-record CondaEnvironments(BuildEnvironment environment, Consumer<String> progress) {
+record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<String> progress) {
     private static final String COMPLETE = ".faultline-complete";
     private static final int QUOTED_LINES = 5;
 
@@ -26,8 +26,8 @@ record CondaEnvironments(BuildEnvironment environment, Consumer<String> progress
                 .findFirst();
     }
 
-    private static Path directory(String specification) {
-        return UserCache.folder().resolve("conda").resolve(specification.replace('=', '-'));
+    private Path directory(String specification) {
+        return cache.resolve(specification.replace('=', '-'));
     }
 
     /// @param specification such as `postgresql=17`

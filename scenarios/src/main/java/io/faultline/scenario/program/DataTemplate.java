@@ -26,6 +26,11 @@ record DataTemplate(ServerRequest request, Installation installation, Consumer<S
     private static final String ROOT = "root";
     private static final String HASH = "sha256";
 
+    /// Each edit of an init script makes a new entry of this kind, so only the newest are kept.
+    private static final String SCRIPTED = "initialised";
+
+    private static final int KEPT = 20;
+
     /// Raise it when the supervisor changes what a set-up script writes.
     private static final int REVISION = 1;
 
@@ -47,7 +52,11 @@ record DataTemplate(ServerRequest request, Installation installation, Consumer<S
                         setup.map(NativeCommand::arguments),
                         request.initScript());
         try {
-            var entry = CacheEntry.of("server", key.toString()).get(to -> build(to, setup));
+            var entry =
+                    CacheEntry.of(
+                                    request.initScript().isPresent() ? SCRIPTED : "server",
+                                    key.toString())
+                            .get(to -> build(to, setup));
             return new ServerChoice.Real(
                     installation,
                     Files.readString(entry.resolve(HASH)),
@@ -58,6 +67,7 @@ record DataTemplate(ServerRequest request, Installation installation, Consumer<S
     }
 
     private void build(Path entry, Optional<NativeCommand> setup) throws IOException {
+        CacheEntry.keepNewest(SCRIPTED, KEPT);
         Files.writeString(entry.resolve(HASH), sha256());
         var scratch = entry.resolve("scratch");
         var root = scratch.resolve(HOST);

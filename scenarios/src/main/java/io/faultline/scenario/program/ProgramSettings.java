@@ -116,6 +116,14 @@ public record ProgramSettings(
             }
             service.get().checkReplicas(replicas.orElse(1));
             server.ifPresent(service.get()::check);
+            if (service.get().nativeServer().isPresent()
+                    && !service.get().hasSubstitute()
+                    && Stream.of(enableAssertions, jvmOptions, commands, nativeLibraries)
+                            .anyMatch(Optional::isPresent)) {
+                throw new IllegalArgumentException(
+                        "this service is no Java program; remove enableAssertions, jvmOptions,"
+                                + " commands and nativeLibraries");
+            }
         } else if (server.isPresent() && like.isEmpty()) {
             throw new IllegalArgumentException(
                     "'server' applies only to a service; remove it, or add one, as in service:"

@@ -27,7 +27,7 @@ final class ServerChooser {
                 _ ->
                         choose(
                                 request,
-                                new ServerFinder(BuildEnvironment.current(), ServerChooser::say),
+                                new ServerFinder(ServerChooser::say),
                                 () -> Support.OBSTACLE,
                                 ServerChooser::say));
     }

@@ -30,14 +30,19 @@ public final class ServerFinder {
     private final BuildEnvironment environment;
     private final CondaEnvironments conda;
 
-    ServerFinder(BuildEnvironment environment, Consumer<String> progress) {
+    ServerFinder(Consumer<String> progress) {
+        this(BuildEnvironment.current(), UserCache.folder().resolve("conda"), progress);
+    }
+
+    /// @param cache the directory of the conda environments
+    ServerFinder(BuildEnvironment environment, Path cache, Consumer<String> progress) {
         this.environment = environment;
-        conda = new CondaEnvironments(environment, progress);
+        conda = new CondaEnvironments(environment, cache, progress);
     }
 
     /// Describes what a service would run by default, without installing anything.
     public static String describe(NativeServer.Origin origin) {
-        var finder = new ServerFinder(BuildEnvironment.current(), _ -> {});
+        var finder = new ServerFinder(_ -> {});
         return finder.installed(origin)
                 .findFirst()
                 .or(() ->

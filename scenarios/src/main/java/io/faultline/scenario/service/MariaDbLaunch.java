@@ -23,7 +23,7 @@ final class MariaDbLaunch extends NativeServer {
                 "datadir",
                 DATA,
                 "bind_address",
-                "0.0.0.0",
+                ALL_ADDRESSES,
                 "socket",
                 "",
                 "skip_grant_tables",

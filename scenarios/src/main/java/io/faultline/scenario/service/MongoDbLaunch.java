@@ -24,7 +24,7 @@ final class MongoDbLaunch extends NativeServer {
                 "dbpath",
                 DATA,
                 "bind_ip",
-                "0.0.0.0",
+                ALL_ADDRESSES,
                 "nounixsocket",
                 "true",
                 "quiet",

@@ -1,5 +1,6 @@
 package io.faultline.scenario.service;
 
+import io.faultline.jdk.Address;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
@@ -18,6 +19,8 @@ public abstract class NativeServer {
 
     /// Where a set-up script finds the user's SQL.
     public static final String INIT_SCRIPT = "/init.sql";
+
+    static final String ALL_ADDRESSES = Address.text(Address.ANY);
 
     private final Origin origin;
 

@@ -29,7 +29,7 @@ final class PostgresLaunch extends NativeServer {
         var settings =
                 ordered(
                         "listen_addresses",
-                        "0.0.0.0",
+                        ALL_ADDRESSES,
                         "unix_socket_directories",
                         "",
                         "shared_buffers",

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Creates the role and the database that a client's startup message names. The messages are those
 /// of chapter "Frontend/Backend Protocol" in PostgreSQL's manual.
@@ -117,7 +118,11 @@ final class PostgresLogin implements Login {
             int answered = 0;
             var messages = ByteBuffer.wrap(response);
             for (int at = 0; at + Integer.BYTES < response.length; ) {
-                int end = Math.clamp(at + 1L + messages.getInt(at + 1), at + 1, response.length);
+                int end =
+                        Math.clamp(
+                                at + 1L + messages.getInt(at + 1),
+                                at + 1 + Integer.BYTES,
+                                response.length);
                 var message = Arrays.copyOfRange(response, at, end);
                 if (message[0] == 'E' && !isHarmless(message)) {
                     return Optional.of(message);
@@ -129,8 +134,10 @@ final class PostgresLogin implements Login {
         }
 
         private static boolean isHarmless(byte[] error) {
-            var fields = new String(error, StandardCharsets.ISO_8859_1);
-            return HARMLESS.stream().anyMatch(state -> fields.contains("\0C" + state));
+            var body = new String(error, StandardCharsets.ISO_8859_1).substring(1 + Integer.BYTES);
+            return Stream.of(body.split("\0"))
+                    .anyMatch(field ->
+                            HARMLESS.stream().anyMatch(state -> field.startsWith("C" + state)));
         }
     }
 }

@@ -24,7 +24,7 @@ final class RedisLaunch extends NativeServer {
 
     @Override
     Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
-        return ordered("dir", DATA, "bind", "0.0.0.0", "protected-mode", "no");
+        return ordered("dir", DATA, "bind", ALL_ADDRESSES, "protected-mode", "no");
     }
 
     @Override

@@ -75,9 +75,9 @@ class ServiceSettingsTest {
     }
 
     /// The rows whose value is code. The others describe behaviour that is built into a substitute.
-    private static Map<String, String> documented(String heading) throws IOException {
+    private static Map<String, String> documented(String page, String heading) throws IOException {
         var rows = new TreeMap<String, String>();
-        Files.readAllLines(Path.of("../docs/guide/services.md")).stream()
+        Files.readAllLines(Path.of("../docs", page)).stream()
                 .dropWhile(line -> !line.equals("### " + heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
@@ -93,11 +93,35 @@ class ServiceSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"KAFKA, Kafka", "ZOOKEEPER, ZooKeeper", "POSTGRES, PostgreSQL", "REDIS, Redis"})
-    void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String heading)
+    @CsvSource({
+        "POSTGRES, PostgreSQL",
+        "REDIS, Redis",
+        "MARIADB, MariaDB",
+        "MONGODB, MongoDB",
+        "ETCD, etcd"
+    })
+    void theManualListsEverySettingOfANativeServer(ServiceKind service, String heading)
+            throws IOException {
+        var installation = new Installation(Path.of("/usr/bin/server"), heading, "18.0");
+
+        assertThat(documented("guide/services.md", heading))
+                .isEqualTo(
+                        service.nativeServer()
+                                .orElseThrow()
+                                .settings(installation, "s1", List.of("s1", "s2", "s3"), Map.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KAFKA, guide/services.md, Kafka",
+        "ZOOKEEPER, guide/services.md, ZooKeeper",
+        "POSTGRES, reference/substitutes.md, PostgreSQL settings",
+        "REDIS, reference/substitutes.md, Redis settings"
+    })
+    void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String page, String heading)
             throws IOException {
         var differences = settings(service);
         differences.entrySet().removeAll(parse(STANDARD).entrySet());
-        assertThat(documented(heading)).isEqualTo(differences);
+        assertThat(documented(page, heading)).isEqualTo(differences);
     }
 }

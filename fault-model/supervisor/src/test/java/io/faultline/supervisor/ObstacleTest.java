@@ -1,0 +1,58 @@
+package io.faultline.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.ptrace.RealSystem;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/// A machine that denies what the supervisor needs is told apart from one that allows it. A seccomp
+/// filter on one thread of the test denies a call, as a container's profile does.
+class ObstacleTest {
+    private static final int PR_SET_NO_NEW_PRIVS = 38;
+    private static final int SECCOMP_SET_MODE_FILTER = 1;
+    private static final long LOAD_NUMBER = 0x20;
+    private static final long SKIP_UNLESS_EQUAL = 0x0100_0015;
+    private static final long RETURN_EPERM = 0x0005_0001_0000_0006L;
+    private static final long RETURN_ALLOW = 0x7FFF_0000_0000_0006L;
+
+    @ParameterizedTest
+    @CsvSource({
+        "PTRACE, ptrace is denied, --cap-add SYS_PTRACE",
+        "PERSONALITY, address randomisation cannot be switched off, --security-opt"
+                + " seccomp=unconfined"
+    })
+    void aDeniedCallIsNamedWithItsRemedy(SystemCall denied, String cause, String remedy)
+            throws InterruptedException, ExecutionException {
+        assumeTrue(Supervisor.obstacle().isEmpty(), "the supervisor cannot run here anyway");
+        var obstacle =
+                new FutureTask<>(() -> {
+                    deny(denied);
+                    return Supervisor.obstacle();
+                });
+        new Thread(obstacle).start();
+
+        assertThat(obstacle.get()).get().asString().contains(cause, remedy);
+    }
+
+    private static void deny(SystemCall call) {
+        try (var real = new RealSystem()) {
+            real.checked(SystemCall.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
+            long program =
+                    real.words(
+                            4,
+                            real.words() + 2 * Long.BYTES,
+                            LOAD_NUMBER,
+                            (long) call.number() << Integer.SIZE | SKIP_UNLESS_EQUAL,
+                            RETURN_EPERM,
+                            RETURN_ALLOW);
+            real.checked(SystemCall.SECCOMP, SECCOMP_SET_MODE_FILTER, 0, program);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.faultline.scenario;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.faultline.model.Changed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.ServerChoice;
+import io.faultline.scenario.service.ServerSettings;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// The scenarios in which a client writes to one of the native servers.
+final class ServerScenarios {
+    private static final Path DIRECTORY = Path.of("src/test/resources/services/servers");
+
+    private ServerScenarios() {}
+
+    static Sketch of(String service) {
+        assumeServer(ServiceKind.valueOf(service.toUpperCase(Locale.ROOT)));
+        return Sketch.of(Source.of(DIRECTORY.resolve(service + ".yaml")));
+    }
+
+    /// Another scenario of the services, whose PostgreSQL and Redis have a value for `substitute`.
+    static Sketch withSubstitute(String file, String use) {
+        var sketch = Sketch.of(Source.of(DIRECTORY.resolveSibling(file)));
+        var programs = sketch.scenario().programs().orElseThrow();
+        for (var name : programs.programs().keySet()) {
+            var service = programs.service(name).filter(ServiceKind::hasSubstitute);
+            if (service.isPresent()) {
+                if (use.equals("never")) {
+                    assumeServer(service.get());
+                }
+                sketch = sketch.with("programs." + name + ".server", "{ substitute: " + use + " }");
+            }
+        }
+        return sketch;
+    }
+
+    /// Skips the test if the real server cannot run, unless the build requires it.
+    private static void assumeServer(ServiceKind kind) {
+        try {
+            var real =
+                    Changed.in(
+                            ServerSettings.DEFAULT,
+                            "substitute",
+                            ServerSettings.SubstituteUse.NEVER);
+            ServerChoice.of(
+                    Changed.in(
+                            ProgramSettings.of(""),
+                            "main",
+                            Optional.empty(),
+                            "service",
+                            Optional.of(kind),
+                            "server",
+                            Optional.of(real)));
+        } catch (IllegalArgumentException e) {
+            if (Boolean.getBoolean("servers.required")) {
+                throw e;
+            }
+            System.out.println("SKIPPED a test with a real server: " + e.getMessage());
+            abort(e.getMessage());
+        }
+    }
+
+    /// The lines that a host has printed.
+    static List<String> printed(Run run, String host) {
+        var lines = new ArrayList<String>();
+        for (var entry : run.result().trace().only(Printed.class)) {
+            if (entry.actor().equals(host)) {
+                lines.add(((Printed) entry.what()).line());
+            }
+        }
+        return lines;
+    }
+}

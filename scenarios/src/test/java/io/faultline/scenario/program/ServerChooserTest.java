@@ -1,0 +1,167 @@
+package io.faultline.scenario.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.faultline.model.Changed;
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.Installation;
+import io.faultline.scenario.service.ServerSettings;
+import io.faultline.scenario.service.ServerSettings.SubstituteUse;
+import io.faultline.scenario.service.ServiceKind;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Where a server is found, and when the substitute runs instead. Scripts stand for the programs.
+class ServerChooserTest {
+    private static final Optional<String> DENIED = Optional.of("ptrace is denied");
+
+    @TempDir Path place;
+    private final List<String> progress = new ArrayList<>();
+
+    private Path script(String name, String body) throws IOException {
+        var file = place.toRealPath().resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "#!/bin/sh\nPATH=/usr/bin:/bin\n" + body + "\n");
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /// Creates an environment with a server of version 7.4.1, and counts its calls.
+    private void installMicromamba() throws IOException {
+        var server = script("package/redis-server", "echo Redis server v=7.4.1");
+        script(
+                "bin/micromamba",
+                "echo \"$@\" >> %s/calls; echo Linking; mkdir -p $4/bin; cp %s $4/bin"
+                        .formatted(place, server));
+    }
+
+    private ServerFinder finder() {
+        return new ServerFinder(
+                new BuildEnvironment(Map.of("PATH", place.resolve("bin").toString())),
+                place.resolve("conda"),
+                progress::add);
+    }
+
+    private static ServerSettings settings(Path path, String version) {
+        return new ServerSettings(
+                Optional.ofNullable(path).map(Path::toString),
+                Optional.ofNullable(version).map(Literal::new),
+                Optional.empty(),
+                SubstituteUse.FALLBACK);
+    }
+
+    private Installation find(Path path, String version) {
+        return finder().find(
+                        ServiceKind.REDIS.nativeServer().orElseThrow().origin(),
+                        settings(path, version));
+    }
+
+    private ServerChoice choose(
+            ServiceKind service,
+            ServerSettings settings,
+            Map<String, String> overrides,
+            Optional<String> obstacle) {
+        return ServerChooser.choose(
+                new ServerRequest(service, settings, overrides, Optional.empty()),
+                finder(),
+                () -> obstacle,
+                progress::add);
+    }
+
+    @Test
+    void aPathPrecedesTheInstallationWhichPrecedesConda() throws IOException {
+        installMicromamba();
+        script("bin/valkey-server", "echo Valkey server v=8.1.2");
+        var own = script("own/bin/redis-server", "echo Redis server v=6.2.0");
+
+        assertThat(find(own, null)).hasToString("Redis 6.2.0");
+        assertThat(find(own.getParent().getParent(), null).executable()).isEqualTo(own);
+        assertThat(find(null, null)).hasToString("Valkey 8.1.2");
+        assertThat(place.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void anotherVersionIsInstalledOnceFromCondaForgeWithProgress() throws IOException {
+        installMicromamba();
+        script("bin/redis-server", "echo Redis server v=7.40.0");
+
+        assertThat(List.of(find(null, "7.4"), find(null, "7.4")))
+                .allMatch(it -> it.version().equals("7.4.1"));
+        assertThat(Files.readAllLines(place.resolve("calls")))
+                .singleElement()
+                .asString()
+                .endsWith("--override-channels --channel conda-forge redis-server=7.4");
+        assertThat(progress)
+                .anyMatch(line -> line.startsWith("installing redis-server=7.4"))
+                .contains("  Linking");
+    }
+
+    @Test
+    void aFailedInstallationIsQuotedAndNotUsedLater() throws IOException {
+        script("bin/conda", "mkdir -p $4/bin; echo nothing provides it; exit 1");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> find(null, "7.4"))
+                .withMessageContainingAll(
+                        "conda cannot install redis-server=7.4", "nothing provides it");
+        installMicromamba();
+        assertThat(find(null, "7.4")).hasToString("Redis 7.4.1");
+    }
+
+    @Test
+    void aPathWithAnotherVersionOrProgramIsAnError() throws IOException {
+        var own = script("own/redis-server", "echo Redis server v=6.2.0");
+        var broken = script("own/broken", "exit 127");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> find(own, "7"))
+                .withMessageContaining("is Redis 6.2.0, not version 7");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> find(broken, null))
+                .withMessageContaining("is not an installation of Redis");
+    }
+
+    @Test
+    void theSubstituteRunsWhereTheRealServerCannotAndTheReasonHasARemedy() {
+        assertThat(choose(ServiceKind.POSTGRES, ServerSettings.DEFAULT, Map.of(), DENIED))
+                .isEqualTo(
+                        new ServerChoice.Substituted(
+                                Optional.of(
+                                        "the real PostgreSQL cannot run here: ptrace is denied")));
+        assertThat(choose(ServiceKind.REDIS, ServerSettings.DEFAULT, Map.of(), Optional.empty()))
+                .asString()
+                .contains("Redis is not installed", "apt install redis-server", "micromamba");
+        assertThat(progress).hasSize(2).allMatch(line -> line.startsWith("using the substitute"));
+    }
+
+    @Test
+    void thereIsNoFallbackIfItIsForbiddenOrWouldIgnoreASetting() {
+        var never = Changed.in(ServerSettings.DEFAULT, "substitute", SubstituteUse.NEVER);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> choose(ServiceKind.POSTGRES, never, Map.of(), DENIED));
+        assertThatIllegalArgumentException()
+                .isThrownBy(
+                        () -> choose(ServiceKind.POSTGRES, settings(null, "17"), Map.of(), DENIED));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() ->
+                        choose(
+                                ServiceKind.POSTGRES,
+                                ServerSettings.DEFAULT,
+                                Map.of("fsync", "off"),
+                                DENIED));
+        assertThatIllegalArgumentException()
+                .isThrownBy(
+                        () -> choose(ServiceKind.ETCD, ServerSettings.DEFAULT, Map.of(), DENIED));
+    }
+}
