@@ -32,6 +32,10 @@ record TimeCalls(Kernel kernel) {
             timer = new IntervalTimer(kernel, this::add);
         }
 
+        Deadline at(long time) {
+            return new Deadline(followsRealtime, time);
+        }
+
         @Override
         public int ready() {
             return super.ready() & IN;
@@ -159,9 +163,7 @@ record TimeCalls(Kernel kernel) {
         var file = call.description(0, TimerFile.class, Errno.EINVAL);
         long delay = call.timespec(call.arg(2) + TIME_SIZE);
         if (delay != 0 && delay != Call.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
-            delay =
-                    Math.max(
-                            1, kernel.clock().remaining(new Deadline(file.followsRealtime, delay)));
+            delay = Math.max(1, kernel.clock().remaining(file.at(delay)));
         }
         if (call.arg(3) != 0) {
             call.writeTimespec(call.arg(3), file.timer.interval());

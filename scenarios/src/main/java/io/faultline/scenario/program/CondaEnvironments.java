@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// `micromamba`, `mamba` or `conda` creates them, so its mirrors and proxies apply.
 record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<String> progress) {
     private static final String COMPLETE = ".faultline-complete";
-    private static final int QUOTED_LINES = 5;
+    private static final int QUOTED_LINES = 3;
 
     Optional<Path> tool() {
         return Stream.of("micromamba", "mamba", "conda")
@@ -101,7 +101,7 @@ record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<Stri
         if (process.onExit().join().exitValue() != 0) {
             throw new IllegalArgumentException(
                     "%s cannot install %s from conda-forge; choose another server.version, or set server.path. It says: %s"
-                            .formatted(tool.getFileName(), specification, String.join(" ", last)));
+                            .formatted(tool.getFileName(), specification, String.join("; ", last)));
         }
     }
 }
