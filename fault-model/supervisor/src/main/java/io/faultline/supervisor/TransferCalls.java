@@ -29,6 +29,14 @@ record TransferCalls(Kernel kernel) {
     long read(Call call, GuestBuffers buffers, int flags) {
         var source = call.description(0);
         ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
+        if (source instanceof InetSocket socket && socket.isDrained()) {
+            return failOrBlock(
+                    call,
+                    source,
+                    Description.IN,
+                    flags,
+                    Errno.EAGAIN); // Too common for an exception.
+        }
         try {
             byte[] bytes;
             do {
@@ -40,7 +48,7 @@ record TransferCalls(Kernel kernel) {
                     && call.progress < buffers.length());
             return call.progress;
         } catch (ErrnoException e) {
-            return failOrBlock(call, source, Description.IN, flags, e);
+            return failOrBlock(call, source, Description.IN, flags, e.errno());
         }
     }
 
@@ -58,11 +66,9 @@ record TransferCalls(Kernel kernel) {
     }
 
     private static long failOrBlock(
-            Call call, Description description, int event, int flags, ErrnoException failure) {
-        long result = call.progress > 0 ? call.progress : -failure.errno();
-        if (failure.errno() != Errno.EAGAIN
-                || !description.isBlocking()
-                || (flags & MSG_DONTWAIT) != 0) {
+            Call call, Description description, int event, int flags, int errno) {
+        long result = call.progress > 0 ? call.progress : -errno;
+        if (errno != Errno.EAGAIN || !description.isBlocking() || (flags & MSG_DONTWAIT) != 0) {
             return result;
         }
         return awaitEvent(call, description, event, result);
@@ -109,7 +115,7 @@ record TransferCalls(Kernel kernel) {
                                 new SignalInfo(
                                         Signals.SIGPIPE, SignalInfo.SI_USER, call.process.id, 0));
             }
-            return failOrBlock(call, sink, Description.OUT, flags, e);
+            return failOrBlock(call, sink, Description.OUT, flags, e.errno());
         }
     }
 

@@ -35,7 +35,7 @@ final class PostgresLaunch extends NativeServer {
                         "shared_buffers",
                         "16MB",
                         "max_files_per_process",
-                        "200",
+                        "100",
                         "jit",
                         "off");
         if (installation.major() >= SYNCFS) {

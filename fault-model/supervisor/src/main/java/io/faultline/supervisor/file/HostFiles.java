@@ -48,15 +48,14 @@ public final class HostFiles {
     public void applyTemplate() {
         uncopied.clear();
         nodes.clear();
-        var existing = new HashSet<String>();
+        var existing = new HashSet<>(Set.of("/"));
         for (var name : template.directories()) {
             if (!makeDirectory(name)) {
                 existing.add(name);
             }
         }
         for (var name : template.files()) {
-            var parent = MountTable.parent(name);
-            if (!existing.contains(parent) && !parent.equals("/")
+            if (!existing.contains(MountTable.parent(name))
                     || Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
                 uncopied.put(name, new FileNode(++lastNumber, Platform.BEGINNING));
             }

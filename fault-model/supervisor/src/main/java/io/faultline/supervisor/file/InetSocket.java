@@ -78,6 +78,11 @@ public final class InetSocket extends Description {
         return events | (hasEnded ? PEER_CLOSED : 0) | (peeked.length > 0 ? IN : 0);
     }
 
+    /// Whether it is connected, and a read would fail with `EAGAIN`.
+    public boolean isDrained() {
+        return socket.remote() != null && (ready() & ~OUT) == 0;
+    }
+
     @Override
     public byte[] read(int limit) {
         var bytes = peek(limit);

@@ -48,7 +48,7 @@ public final class GuestMemory {
     private void transfer(SystemCall call, long address, int count) {
         long vectors = real.words(real.buffer(), count, address, count);
         ErrnoException.failIf(
-                real.call(call, tid, vectors, 1, vectors + 2 * Long.BYTES, 1, 0) != count,
+                real.frequent(call, tid, vectors, 1, vectors + 2 * Long.BYTES, 1) != count,
                 Errno.EFAULT);
     }
 

@@ -37,6 +37,9 @@ public final class RealSystem implements AutoCloseable {
                     Linker.Option.captureCallState("errno"),
                     Linker.Option.firstVariadicArg(1));
 
+    private static final MethodHandle WITHOUT_ERRNO =
+            function("syscall", ARGUMENTS + 1, Linker.Option.firstVariadicArg(1));
+
     private final Arena arena = Arena.ofConfined();
     private final MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
     private final MemorySegment buffer = arena.allocate(BUFFER, Long.BYTES);
@@ -95,6 +98,21 @@ public final class RealSystem implements AutoCloseable {
         } catch (Throwable e) {
             throw new AssertionError(e);
         }
+    }
+
+    /// A faster [#call], for one that rarely fails and has no effect if it does. Only a repetition
+    /// captures the error number.
+    long frequent(SystemCall call, long first, long second, long third, long fourth, long fifth) {
+        long result;
+        try {
+            result =
+                    (long)
+                            WITHOUT_ERRNO.invokeExact(
+                                    (long) call.number(), first, second, third, fourth, fifth, 0L);
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
+        return result == -1 ? call(call, first, second, third, fourth, fifth) : result;
     }
 
     /// Makes a call whose failure is the guest's.

@@ -335,7 +335,7 @@ public final class Tracee {
     }
 
     private Stop await() {
-        long result = real.call(SystemCall.WAIT4, tid, real.words(), WAIT_ALL, 0);
+        long result = real.frequent(SystemCall.WAIT4, tid, real.words(), WAIT_ALL, 0, 0);
         return new Stop(result < 0 ? SIGKILL : (int) real.readWords(1)[0]);
     }
 
@@ -354,7 +354,7 @@ public final class Tracee {
     }
 
     private void ptrace(int request, long address, long data) {
-        long result = real.call(SystemCall.PTRACE, request, tid, address, data);
+        long result = real.frequent(SystemCall.PTRACE, request, tid, address, data, 0);
         if (result == -Errno.ESRCH) {
             throw killedOutside();
         }
