@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A scenario and what became of it.
 ///
@@ -177,7 +178,7 @@ public record Run(Result result, SimulationOutput remains) {
         var clients = course.clientHistory();
         var falseStart =
                 trace.has(ProgramObserved.class)
-                        ? FalseStart.in(trace, scenario.expect().observed())
+                        ? FalseStart.in(scenario, trace)
                         : Optional.<FalseStart>empty();
         var progress =
                 falseStart.isPresent()
@@ -231,7 +232,14 @@ public record Run(Result result, SimulationOutput remains) {
     /// is expected of its exit code. An exit that a [#limitation] explains does not count.
     public Optional<FalseStart> falseStart() {
         var judgements = result.verdict().judgements();
-        return FalseStart.all(remains.trace()).stream()
+        var trace = remains.trace();
+        var withoutError =
+                judgements.stream()
+                        .filter(it -> it.check().equals(CheckKind.STARTUP.id()))
+                        .map(it ->
+                                FalseStart.withoutError(
+                                        trace, trace.get(it.witness().orElseThrow())));
+        return Stream.concat(FalseStart.all(trace).stream(), withoutError)
                 .filter(start -> judgements.contains(start.judgement()) && limitation().isEmpty())
                 .findFirst();
     }

@@ -92,7 +92,8 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
                                 .filter(run -> observedViolations(run).findAny().isEmpty())
                                 .filter(run ->
                                         exit.isPresent()
-                                                ? exitsWithError(exit.get().program(), run)
+                                                ? run.falseStart().isPresent()
+                                                        || exitsWithError(exit.get().program(), run)
                                                 : incomplete(run)
                                                         .map(Judgement::check)
                                                         .anyMatch(obstacle.check()::equals))

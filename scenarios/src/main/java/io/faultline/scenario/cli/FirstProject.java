@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /// @param directory an absolute path
 record FirstProject(Path directory) {
 
+    private static final String MODEL = ". To model a system instead, add --like or --shards";
+
     /// The project that a scenario file would belong to: the nearest one between the file and the
     /// working directory. Faultline's own checkout does not count.
     static Optional<FirstProject> around(Path file) {
@@ -47,14 +49,21 @@ record FirstProject(Path directory) {
                     new Project(directory)
                             .module(it -> err.println("faultline: " + Printable.of(it)));
             if (module.mainClasses().isEmpty()) {
-                err.println("faultline: the project has no main class; writing a model instead");
+                err.println(
+                        "faultline: the project has no main class, so nothing was written; if its"
+                                + " framework supplies one, package the project and name the jar in"
+                                + " classPath"
+                                + MODEL);
                 return false;
             }
             var place = directory.resolve(directory.toRealPath().relativize(module.directory()));
             scenario = new ProjectScenario(module, folder.relativize(place.normalize()));
         } catch (IllegalArgumentException e) {
             err.println("faultline: " + Printable.of(e.getMessage()));
-            err.println("faultline: the project cannot be run; writing a model instead");
+            err.println(
+                    "faultline: the project cannot be built, so nothing was written; fix the error,"
+                            + " or set JAVA_HOME to the JDK that the build needs"
+                            + MODEL);
             return false;
         }
         Files.createDirectories(folder);

@@ -120,8 +120,10 @@ final class InitCommand implements Callable<Integer> {
         if (!program && !isModel) {
             var scenario = file == null ? Path.of("faultline.yaml") : file;
             var project = FirstProject.around(scenario);
-            if (project.isPresent() && project.get().write(unused(scenario), spec.commandLine())) {
-                return next(scenario, scenario, PROJECT_SEEDS);
+            if (project.isPresent()) {
+                return project.get().write(unused(scenario), spec.commandLine())
+                        ? next(scenario, scenario, PROJECT_SEEDS)
+                        : Exit.INVALID_SCENARIO;
             }
         }
         file = unused(file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);

@@ -47,6 +47,7 @@ public final class InProcessRunner implements Runner {
         if (scenario.programs().isEmpty()) {
             return run(scenario, options, ready, stops);
         }
+        CrashLoop.watch(scenario, ready.simulation);
         if (tracesCalls) {
             NativeSpec.traceCalls(ready.world);
         }

@@ -19,7 +19,12 @@ public final class Checks {
                             run.scenario()
                                     .clients()
                                     .map(it ->
-                                            new ClientJudge(it, run.trace(), run.clients())
+                                            new ClientJudge(
+                                                            it,
+                                                            run.scenario().programs().orElseThrow()
+                                                                    ::restarts,
+                                                            run.trace(),
+                                                            run.clients())
                                                     .judge(run.isComplete()))
                                     .orElse(List.of()),
                     new ObservationCheck(),

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,14 +30,17 @@ import java.util.stream.Stream;
 final class ClientJudge {
 
     private final Clients clients;
+    private final Predicate<String> restarts;
     private final ClientHistory history;
 
     // Both are looked up, never iterated.
     private final Map<String, Map<StatusLine, Trace.Entry>> lastLines = new HashMap<>();
     private final Map<String, Trace.Entry> exits = new HashMap<>();
 
-    ClientJudge(Clients clients, Trace trace, ClientHistory history) {
+    /// @param restarts whether a host restarts its program when it exits
+    ClientJudge(Clients clients, Predicate<String> restarts, Trace trace, ClientHistory history) {
         this.clients = clients;
+        this.restarts = restarts;
         this.history = history;
         clients.names().forEach(name -> lastLines.put(name, new EnumMap<>(StatusLine.class)));
         for (var entry : trace.only(Printed.class, ProgramStarted.class, ProgramExited.class)) {
@@ -148,7 +152,7 @@ final class ClientJudge {
                                 + Printable.of(reason)
                                 + (exited.isEmpty()
                                         ? remedy
-                                        : "; " + exited + "; restartAfter restarts a program"),
+                                        : "; " + exited + restartAdvice(client)),
                         last.map(entry -> OptionalInt.of(entry.index()))
                                 .orElse(OptionalInt.empty()))
                 .about(
@@ -157,6 +161,15 @@ final class ClientJudge {
                                         clients.clients().get(client).hosts().stream()
                                                 .map(NodeId::name))
                                 .toList());
+    }
+
+    private String restartAdvice(String client) {
+        return clients.clients().get(client).hosts().stream()
+                        .map(NodeId::name)
+                        .filter(exits::containsKey)
+                        .allMatch(restarts)
+                ? ""
+                : "; restartAfter restarts a program";
     }
 
     /// The servers of a client that have ended by themselves.

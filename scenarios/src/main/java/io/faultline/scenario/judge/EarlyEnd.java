@@ -6,6 +6,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.execution.CrashLoop;
 import io.faultline.scenario.execution.MemoryWatch;
 
 /// Says why a run ended before the end of its last phase.
@@ -35,6 +36,11 @@ record EarlyEnd(FinishedRun run) {
         if (!failed.isEmpty()) {
             return "aborted at %s because a threshold failed: %s"
                     .formatted(run.end(), String.join(", ", failed));
+        }
+        var loop = CrashLoop.in(run.scenario(), run.trace());
+        if (loop.isPresent()) {
+            return "stopped at %s, because %s exited in the same way %s times before the first fault"
+                    .formatted(run.end(), loop.get().actor(), CrashLoop.EXITS);
         }
         return run.output().outcome().ending() == Outcome.Ending.BUDGET
                 ? "the limit of %s was reached at %s"

@@ -13,6 +13,8 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.ExpectedObservation;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.CrashLoop;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +35,23 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
 
     private static final Pattern EXCEPTION =
             Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");
+
+    /// The first one of a run, or else a server that only ever exits with code 0.
+    public static Optional<FalseStart> in(Scenario scenario, Trace trace) {
+        return in(trace, scenario.expect().observed())
+                .or(() -> CrashLoop.in(scenario, trace).map(exit -> withoutError(trace, exit)));
+    }
+
+    /// Such a program has usually printed its usage, which begins with the most useful line.
+    public static FalseStart withoutError(Trace trace, Trace.Entry exit) {
+        for (var entry : trace.only(Printed.class)) {
+            var line = ((Printed) entry.what()).line();
+            if (entry.actor().equals(exit.actor()) && isSentence(line)) {
+                return new FalseStart(exit, List.of(line));
+            }
+        }
+        return new FalseStart(exit, List.of());
+    }
 
     /// The first one of a run of whose exit nothing is expected.
     public static Optional<FalseStart> in(Trace trace, List<ExpectedObservation> expected) {
@@ -99,11 +118,13 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
 
     /// What happened, without a full stop.
     public String sentence() {
-        return "%s exited at %s with exit code %s%s"
+        int code = ((ProgramExited) exit.what()).code();
+        return "%s exited at %s with exit code %s%s%s"
                 .formatted(
                         program(),
                         exit.time(),
-                        ((ProgramExited) exit.what()).code(),
+                        code,
+                        code == 0 ? " before it listened on a port (check its 'arguments')" : "",
                         said.isEmpty() ? "" : ": " + Printable.of(String.join("; last: ", said)));
     }
 

@@ -149,6 +149,22 @@ class ProjectTest {
     @Test
     @Tag("slow")
     @Tag("programs")
+    void initQuotesAFailedBuildAndWritesNoScenario(@TempDir Path broken) throws IOException {
+        Files.writeString(
+                broken.resolve("pom.xml"),
+                "<project><modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>b</artifactId><version>1</version><packaging>crate</packaging></project>");
+        var output = new StringWriter();
+        var out = new PrintWriter(output);
+
+        assertThat(Main.run(out, out, "init", broken.resolve("faultline.yaml").toString()))
+                .isEqualTo(65);
+        assertThat(output.toString()).contains("Unknown packaging: crate", "nothing was written");
+        assertThat(broken).isDirectoryNotContaining("glob:**.yaml");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
     void gradleBuildsTheOnlySubprojectWithAMainClass() throws IOException {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))

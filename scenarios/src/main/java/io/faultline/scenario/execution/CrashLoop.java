@@ -1,0 +1,131 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.scenario.Scenario;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds a program that cannot start: before the first fault, it has exited in the same way three
+/// times in a row. Each further start would only cost time.
+///
+/// A start does not count if the program has listened on a port, or may be waiting for another one:
+/// a connection of it has failed, or some program has yet to start. An exit with code 0 counts only
+/// for a server of declared clients, since other programs may be periodic jobs.
+public final class CrashLoop {
+    /// How many equal exits make a loop.
+    public static final int EXITS = 3;
+
+    private final Set<String> watched = new HashSet<>();
+    private final Set<String> servers = new HashSet<>();
+    private final Set<String> unstarted = new HashSet<>();
+    private final Map<String, Attempt> attempts = new HashMap<>(); // never iterated
+    private final Map<String, List<Exit>> exits = new HashMap<>(); // never iterated
+    private boolean hasFault;
+
+    private static final class Attempt {
+        private String lastLine = "";
+        private boolean counts;
+
+        Attempt(boolean counts) {
+            this.counts = counts;
+        }
+    }
+
+    /// @param lastLine without its digits, which may be a time
+    private record Exit(int code, String lastLine) {}
+
+    private CrashLoop(Scenario scenario) {
+        scenario.programs().ifPresent(programs -> unstarted.addAll(programs.hosts()));
+        unstarted.stream()
+                .filter(host ->
+                        scenario.expect().observed().stream()
+                                .noneMatch(it ->
+                                        it.pattern().kind().equals(ProgramExited.class)
+                                                && it.by().map(host::equals).orElse(true)))
+                .forEach(watched::add);
+        scenario.clients().stream()
+                .flatMap(clients -> clients.clients().values().stream())
+                .flatMap(client -> client.hosts().stream())
+                .forEach(host -> servers.add(host.name()));
+    }
+
+    /// Stops a simulation at the exit that completes a loop.
+    static void watch(Scenario scenario, Simulation simulation) {
+        var loop = new CrashLoop(scenario);
+        simulation.listen(entry -> {
+            if (loop.isCompletedBy(entry)) {
+                simulation.stop();
+            }
+        });
+    }
+
+    /// The exit that has completed a loop.
+    public static Optional<Trace.Entry> in(Scenario scenario, Trace trace) {
+        var loop = new CrashLoop(scenario);
+        for (var entry :
+                trace.only(FaultInjected.class, ProgramObserved.class, ConnectionFailed.class)) {
+            if (loop.isCompletedBy(entry)) {
+                return Optional.of(entry);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isCompletedBy(Trace.Entry entry) {
+        if (hasFault) {
+            return false;
+        }
+        var host = entry.actor();
+        switch (entry.what()) {
+            case FaultInjected _ -> hasFault = true;
+            case ProgramStarted _ -> {
+                unstarted.remove(host);
+                attempts.put(host, new Attempt(watched.contains(host)));
+            }
+            case Printed(var line, _)
+                    when !line.isBlank() && !Character.isWhitespace(line.charAt(0)) ->
+                    attempt(host).lastLine = line;
+            case PortOpened _ -> attempt(host).counts = false;
+            case ConnectionFailed failed -> attempt(failed.node().name()).counts = false;
+            case ProgramExited(int code) -> {
+                return exited(host, code);
+            }
+            default -> {}
+        }
+        return false;
+    }
+
+    private Attempt attempt(String host) {
+        return attempts.computeIfAbsent(host, _ -> new Attempt(false));
+    }
+
+    private boolean exited(String host, int code) {
+        var exit = new Exit(code, attempt(host).lastLine.replaceAll("\\d+", ""));
+        var row = exits.computeIfAbsent(host, _ -> new ArrayList<>());
+        boolean counts =
+                attempt(host).counts
+                        && unstarted.isEmpty()
+                        && (code != 0 || servers.contains(host));
+        if (!counts || !row.contains(exit)) {
+            row.clear();
+        }
+        if (counts) {
+            row.add(exit);
+        }
+        return row.size() == EXITS;
+    }
+}
