@@ -31,7 +31,12 @@ public final class ClientDriver {
         this.settings = settings;
         // A restarted client cannot tell how much of the profile has passed.
         load = settings.optional("load").filter(_ -> !isRestart).map(VariedLoad::new);
-        var http = settings.has("http") ? new HttpTransport(settings.below("http")) : null;
+        var http =
+                settings.has("http")
+                        ? new HttpTransport(
+                                settings.below("http"),
+                                new SessionSetup(settings.below("setup"), isRestart))
+                        : null;
         var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
         for (var name : settings.words("operations")) {
@@ -41,7 +46,13 @@ public final class ClientDriver {
                     new ServiceOperation(
                             request.optional("topic").isPresent() ? kafka : http, request));
         }
-        var ids = new UniqueIds(settings.text("name"), settings.number("keys"), isRestart);
+        var ids =
+                new UniqueIds(
+                        settings.text("name"),
+                        settings.number("index"),
+                        IdFormat.valueOf(settings.text("id")),
+                        settings.number("keys"),
+                        isRestart);
         if (endpoints.containsKey("transfer")) {
             mix = new BankMix(ids, settings.words("accounts"), endpoints);
         } else if (endpoints.containsKey("transaction")) {

@@ -29,6 +29,12 @@ record DriverArguments(Map<String, String> values) {
         return new DriverArguments(below);
     }
 
+    DriverArguments with(String key, String value) {
+        var changed = new LinkedHashMap<>(values);
+        changed.put(key, value);
+        return new DriverArguments(changed);
+    }
+
     boolean has(String section) {
         return !below(section).values.isEmpty();
     }

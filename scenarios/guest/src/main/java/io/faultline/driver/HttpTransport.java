@@ -1,17 +1,24 @@
 package io.faultline.driver;
 
+import com.jayway.jsonpath.Configuration;
+
 import io.faultline.driver.RequestException.Cause;
 
 import java.net.ConnectException;
+import java.net.CookieManager;
+import java.net.CookiePolicy;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +34,7 @@ final class HttpTransport implements Transport {
     private static final int REDIRECTION = 3;
     private static final int FOUND = 302;
     private static final int SEE_OTHER = 303;
+    private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int REQUEST_TIMEOUT = 408;
     private static final int TOO_MANY_REQUESTS = 429;
@@ -34,15 +42,20 @@ final class HttpTransport implements Transport {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final DriverArguments settings;
+    private final SessionSetup setup;
     private final Duration timeout;
     private final HttpClient client;
 
-    HttpTransport(DriverArguments settings) throws NoSuchAlgorithmException {
+    HttpTransport(DriverArguments settings, SessionSetup setup) throws NoSuchAlgorithmException {
         this.settings = settings;
+        this.setup = setup;
         timeout = settings.duration("timeout");
+        var builder = HttpClient.newBuilder();
+        if (!setup.isEmpty()) {
+            builder.cookieHandler(new CookieManager(null, CookiePolicy.ACCEPT_ALL));
+        }
         client =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
+                builder.version(HttpClient.Version.HTTP_1_1)
                         // It expires first, so that a request that was never sent counts as
                         // refused.
                         .connectTimeout(timeout.minus(timeout.dividedBy(100)))
@@ -65,15 +78,43 @@ final class HttpTransport implements Transport {
     @Override
     public List<String> send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
-        var target =
-                server
-                        + ":"
-                        + settings.text("port")
-                        + Placeholders.fill(request.text("path"), values);
+        if (setup.isEmpty()) {
+            return read(attempt(server, request, values), request);
+        }
+        SessionSetup.Sender sender = step -> read(attempt(server, step, Map.of()), step).getFirst();
+        int completions = setup.runAfter(0, sender);
+        var reply = attempt(server, request, values);
+        if (reply.response.statusCode() == UNAUTHORIZED && isListed(UNAUTHORIZED, "refused")) {
+            setup.runAfter(completions, sender);
+            reply = attempt(server, request, values);
+        }
+        return read(reply, request);
+    }
+
+    /// @param what the method and target of its request
+    private record Reply(String what, HttpResponse<String> response) {}
+
+    private Reply attempt(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        var path =
+                setup.saved()
+                        .fill(
+                                Placeholders.fill(request.text("path"), values),
+                                it ->
+                                        URLEncoder.encode(it, StandardCharsets.UTF_8)
+                                                .replace("+", "%20"));
+        var target = server + ":" + settings.text("port") + path;
         var what = request.text("method") + " " + target;
-        var response = exchange(build(target, request, values), what);
+        return new Reply(what, exchange(build(target, request, values), what));
+    }
+
+    private List<String> read(Reply reply, DriverArguments request) throws RequestException {
+        var what = reply.what;
+        var response = reply.response;
         int status = response.statusCode();
-        if (status == NOT_FOUND && request.text("operation").equals("read")) {
+        if (status == NOT_FOUND
+                && (request.text("operation").equals("read")
+                        || request.optional("mayBeMissing").isPresent())) {
             return List.of();
         }
         if (!isListed(status, "ok")) {
@@ -96,10 +137,11 @@ final class HttpTransport implements Transport {
                         ? response.body().substring(1)
                         : response.body();
         if (List.of("list", "copy").contains(request.text("operation"))
+                && request.optional("pageParameter").isEmpty()
                 && (Pagination.linksToNext(response.headers().allValues("Link"))
                         || Pagination.announcesNext(body))) {
             throw RequestException.unreadable(
-                    "%s got only the first page of a list, %s; request all items at once"
+                    "%s got only the first page of a list, %s; set pageParameter, or request all items at once"
                             .formatted(what, RequestException.quote(body)));
         }
         return List.of(body);
@@ -124,20 +166,42 @@ final class HttpTransport implements Transport {
                 || statuses.contains(exact.charAt(0) + "xx") && !other.contains(exact);
     }
 
-    private static HttpRequest build(
-            String target, DriverArguments request, Map<String, String> values) {
+    private HttpRequest build(String target, DriverArguments request, Map<String, String> values)
+            throws RequestException {
+        var saved = setup.saved();
         var builder = HttpRequest.newBuilder(URI.create("http://" + target));
-        var json = request.optional("json").map(it -> Placeholders.fillJson(it, values));
+        var json =
+                request.optional("json")
+                        .map(it ->
+                                saved.fill(
+                                        Placeholders.fillJson(it, values),
+                                        HttpTransport::inJsonString));
         json.ifPresent(_ -> builder.header("Content-Type", "application/json"));
-        request.below("headers")
-                .values()
-                .forEach(
-                        (name, value) -> builder.setHeader(name, Placeholders.fill(value, values)));
-        var body = json.or(() -> request.optional("body").map(it -> Placeholders.fill(it, values)));
+        var headers = new LinkedHashMap<>(settings.below("headers").values());
+        headers.values().removeIf(value -> !saved.canFill(value)); // The login comes first.
+        headers.putAll(request.below("headers").values());
+        try {
+            headers.forEach((name, value) ->
+                    builder.setHeader(
+                            name, saved.fill(Placeholders.fill(value, values), it -> it)));
+        } catch (IllegalArgumentException e) {
+            throw new RequestException(
+                    Cause.REJECTED, "a saved value cannot be sent: " + e.getMessage(), true);
+        }
+        var body =
+                json.or(() ->
+                        request.optional("body")
+                                .map(it ->
+                                        saved.fill(Placeholders.fill(it, values), value -> value)));
         return builder.method(
                         request.text("method"),
                         body.map(BodyPublishers::ofString).orElse(BodyPublishers.noBody()))
                 .build();
+    }
+
+    private static String inJsonString(String text) {
+        var array = Configuration.defaultConfiguration().jsonProvider().toJson(List.of(text));
+        return array.substring(2, array.length() - 2);
     }
 
     /// The timeout of a request would not cover the body of its response.

@@ -1,10 +1,13 @@
 package io.faultline.driver;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The names in a request, written `$id` or `$(id)`, that a client replaces in each operation.
 public final class Placeholders {
@@ -16,15 +19,22 @@ public final class Placeholders {
     public static final String AMOUNT = "amount";
     public static final String OPERATIONS = "operations";
 
-    private static final String NAMES = String.join("|", ID, KEY, FROM, TO, AMOUNT, OPERATIONS);
-    private static final String REFERENCE = "\\$(?:\\((%1$s)\\)|(%1$s)\\b)".formatted(NAMES);
+    /// All of them.
+    public static final List<String> NAMES = List.of(ID, KEY, FROM, TO, AMOUNT, OPERATIONS);
+
+    private static final String REFERENCE = reference(NAMES);
     private static final Pattern ANYWHERE = Pattern.compile(REFERENCE);
     private static final Pattern WHOLE_STRING =
             Pattern.compile("(?<!\\\\)\"" + REFERENCE + "\"(?!\\s*:)");
-    private static final Pattern UNESCAPED = Pattern.compile("\\$\\$|" + REFERENCE);
     private static final Pattern NOT_A_STRING = Pattern.compile("0|[1-9]\\d*|\\[.*");
 
     private Placeholders() {}
+
+    /// The pattern of a reference to any of some names.
+    static String reference(Collection<String> names) {
+        return "\\$(?:\\((%1$s)\\)|(%1$s)\\b)"
+                .formatted(names.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+    }
 
     /// The names that a text refers to.
     public static List<String> in(String text) {
@@ -32,8 +42,12 @@ public final class Placeholders {
     }
 
     /// Doubles the dollar sign of each, so that it is not taken for a parameter of the scenario.
-    public static String escape(String text) {
-        return UNESCAPED
+    ///
+    /// @param saved further names, of [SavedValues]
+    public static String escape(String text, List<String> saved) {
+        return Pattern.compile(
+                        "\\$\\$|"
+                                + reference(Stream.concat(NAMES.stream(), saved.stream()).toList()))
                 .matcher(text)
                 .replaceAll(it ->
                         Matcher.quoteReplacement(
@@ -59,7 +73,7 @@ public final class Placeholders {
         return fill(typed, values);
     }
 
-    private static String name(MatchResult reference) {
+    static String name(MatchResult reference) {
         return reference.group(1) == null ? reference.group(2) : reference.group(1);
     }
 }

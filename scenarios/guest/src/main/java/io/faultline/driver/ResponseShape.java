@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The form of the responses that an operation gave while the service was known to work. It tells a
@@ -18,9 +17,6 @@ final class ResponseShape {
     private static final String ARRAY = "[";
     private static final String OBJECT = "{";
     private static final String MARKUP = "<";
-
-    /// The id of any declared client.
-    private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]*-k\\d+-\\d+");
 
     private final Set<String> traits = ConcurrentHashMap.newKeySet();
 
@@ -68,8 +64,7 @@ final class ResponseShape {
     }
 
     private static Stream<String> words(String text) {
-        return Stream.of(text.split("[\\s,\"]+"))
-                .filter(it -> !it.isEmpty() && !ID.matcher(it).matches());
+        return Stream.of(text.split("[\\s,\"]+")).filter(it -> !it.isEmpty() && !IdFormat.isId(it));
     }
 
     /// The fields of a JSON object; empty for any other document.

@@ -41,7 +41,10 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
 
     List<String> send(String server, Map<String, String> values)
             throws RequestException, InterruptedException {
-        return transport.send(server, request, values);
+        var parameter = request.optional("pageParameter");
+        return parameter.isPresent()
+                ? new PageReader(this, parameter.get()).read(server, values)
+                : transport.send(server, request, values);
     }
 
     /// The part of a document that the JSONPath selects. Without one it is the whole document,

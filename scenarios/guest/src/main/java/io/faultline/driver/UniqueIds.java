@@ -15,20 +15,30 @@ final class UniqueIds {
     private static final long RESTART_RANGE = 1_000_000_000;
 
     private final String client;
+    private final IdFormat format;
+    private final String prefix;
     private final List<String> keys;
     private final AtomicLong count;
     private final Pattern id;
 
     /// @param isRestart whether an earlier process may have used the first numbers
-    UniqueIds(String client, int keys, boolean isRestart) {
+    /// @param index its position among the clients
+    UniqueIds(String client, int index, IdFormat format, int keys, boolean isRestart) {
         this.client = client;
-        id = Pattern.compile(Pattern.quote(client) + "-k\\d+-\\d+");
+        this.format = format;
+        prefix = format.prefix(client, index);
+        var pattern = Pattern.quote(prefix) + format.suffixPattern();
+        id =
+                Pattern.compile(
+                        format == IdFormat.TEXT
+                                ? pattern
+                                : "(?<!\\p{Alnum})" + pattern + "(?!\\p{Alnum})");
+        long restarts = format == IdFormat.TEXT ? RESTART_RANGE : IdFormat.RANGE / 3;
         this.keys = IntStream.rangeClosed(1, keys).mapToObj(i -> client + "-k" + i).toList();
         count =
                 new AtomicLong(
                         isRestart
-                                ? ThreadLocalRandom.current()
-                                        .nextLong(RESTART_RANGE, 2 * RESTART_RANGE)
+                                ? ThreadLocalRandom.current().nextLong(restarts, 2 * restarts)
                                 : 0);
     }
 
@@ -50,7 +60,7 @@ final class UniqueIds {
 
     /// The placeholders of a new write.
     Map<String, String> next(String key) {
-        return Map.of(Placeholders.KEY, key, Placeholders.ID, key + "-" + nextNumber());
+        return Map.of(Placeholders.KEY, key, Placeholders.ID, format.id(prefix, key, nextNumber()));
     }
 
     /// The client's ids anywhere in some documents.
@@ -65,8 +75,10 @@ final class UniqueIds {
     String own(List<String> values) {
         return values.stream()
                 .filter(it ->
-                        it.startsWith(client + "-k")
-                                && it.chars().noneMatch(Character::isWhitespace))
+                        format == IdFormat.TEXT
+                                ? it.startsWith(prefix)
+                                        && it.chars().noneMatch(Character::isWhitespace)
+                                : id.matcher(it).matches())
                 .collect(Collectors.joining(" "));
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.scenario.format.Yaml.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Completes a scenario file that has `clients`. The result, written and read again, is the same.
 public final class ClientDefaults {
@@ -43,17 +44,41 @@ public final class ClientDefaults {
     /// Hides the placeholders of requests from the substitution of parameters.
     public static Mapping escapePlaceholders(Mapping scenario) {
         return scenario.get(CLIENTS)
-                .map(it -> scenario.with(CLIENTS, escaped(it)))
+                .map(it ->
+                        scenario.with(
+                                CLIENTS,
+                                withValues(it, client -> escaped(client, savedNames(client)))))
                 .orElse(scenario);
     }
 
-    private static Yaml escaped(Yaml node) {
+    private static List<String> savedNames(Yaml client) {
+        var steps =
+                client instanceof Mapping settings
+                                && settings.get("setup").orElse(null) instanceof Yaml setup
+                        ? items(setup)
+                        : List.<Yaml>of();
+        return steps.stream()
+                .flatMap(it ->
+                        it instanceof Mapping step
+                                        && step.get("save").orElse(null) instanceof Mapping save
+                                ? save.entries().stream()
+                                : Stream.empty())
+                .map(Entry::name)
+                .toList();
+    }
+
+    /// A single value stands for a list of one.
+    private static List<Yaml> items(Yaml node) {
+        return node instanceof Sequence(_, var items) ? items : List.of(node);
+    }
+
+    private static Yaml escaped(Yaml node, List<String> saved) {
         return switch (node) {
             case Scalar(var place, var text, var type) ->
-                    new Scalar(place, Placeholders.escape(text), type);
+                    new Scalar(place, Placeholders.escape(text, saved), type);
             case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(ClientDefaults::escaped).toList());
-            case Mapping mapping -> withValues(mapping, ClientDefaults::escaped);
+                    new Sequence(place, items.stream().map(it -> escaped(it, saved)).toList());
+            case Mapping mapping -> withValues(mapping, it -> escaped(it, saved));
         };
     }
 
@@ -106,6 +131,9 @@ public final class ClientDefaults {
     }
 
     private static Yaml request(Yaml node) {
+        if (node instanceof Sequence(var place, var requests)) {
+            return new Sequence(place, requests.stream().map(ClientDefaults::request).toList());
+        }
         return node instanceof Mapping request && request.get("json").isPresent()
                 ? request.with("json", JsonText.of(request.get("json").get()))
                 : node;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Turns a client into a process that runs [ClientDriver].
 public final class ClientProcess {
@@ -20,12 +21,14 @@ public final class ClientProcess {
 
     private ClientProcess() {}
 
+    /// @param index its position among the clients
     /// @param directory its root directory
     /// @param verify the duration of the phase in which it reads the final state
     /// @param load how its rate varies during chaos, if it does
     /// @param probes whether each session continues after chaos until one of its writes succeeds
     public static Part of(
             String name,
+            int index,
             DeclaredClient client,
             Path directory,
             Duration verify,
@@ -33,6 +36,7 @@ public final class ClientProcess {
             boolean probes) {
         var process = new ClientProcess();
         process.add("name", name);
+        process.add("index", index);
         process.add("verify", verify);
         process.add(client);
         var classPath = new ArrayList<>(DriverClassPath.of(client));
@@ -60,7 +64,12 @@ public final class ClientProcess {
         add("rate", client.rate().perSecond());
         add("concurrency", client.concurrency());
         add("keys", client.keys());
+        add("id", client.id().name());
         add("accounts", client.accounts());
+        add("setup.steps", IntStream.range(0, client.setup().size()).boxed().toList());
+        for (int i = 0; i < client.setup().size(); i++) {
+            addRequest("setup." + i, client.setup().get(i));
+        }
         client.http()
                 .ifPresent(http -> {
                     add("http.hosts", http.hosts());
@@ -69,6 +78,7 @@ public final class ClientProcess {
                     add("http.retries", http.retries());
                     add("http.ok", http.ok());
                     add("http.refused", http.refused());
+                    http.headers().forEach((name, value) -> add("http.headers." + name, value));
                 });
         client.kafka()
                 .ifPresent(kafka -> {
@@ -98,6 +108,8 @@ public final class ClientProcess {
         request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
         request.json().ifPresent(json -> add(name + ".json", json.text()));
         request.body().ifPresent(body -> add(name + ".body", body));
+        request.pageParameter().ifPresent(parameter -> add(name + ".pageParameter", parameter));
+        request.save().forEach((value, path) -> add(name + ".save." + value, path));
         request.selector().ifPresent(path -> add(name + ".select", path));
     }
 

@@ -79,6 +79,12 @@ enum ClientWorkload {
                     "%s must use post, put or patch, because a GET may be repeated at any time"
                             .formatted(name));
         }
+        if (!request.save().isEmpty()) {
+            throw misplaced("save", name, "move it to a request in 'setup'");
+        }
+        if (request.pageParameter().isPresent() && !name.equals("list") && !name.equals("copy")) {
+            throw misplaced("pageParameter", name, "remove it");
+        }
         if (request.ids().isPresent() && !WITH_IDS.contains(name)) {
             throw misplaced("ids", name, WITH_VALUES.contains(name) ? "use 'values'" : "remove it");
         }

@@ -1,5 +1,6 @@
 package io.faultline.scenario.client;
 
+import io.faultline.driver.IdFormat;
 import io.faultline.driver.StatusLine;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
@@ -38,6 +39,13 @@ public record Clients(
             throw new IllegalArgumentException(
                     "clients must contain at least one client, as in orders: { http: …, write: …,"
                             + " list: … }");
+        }
+        if (clients.values().stream()
+                .skip(IdFormat.MOST_CLIENTS)
+                .anyMatch(it -> it.id() == IdFormat.DIGITS)) {
+            throw new IllegalArgumentException(
+                    "only the first %s clients can have 'id: digits'"
+                            .formatted(IdFormat.MOST_CLIENTS));
         }
         for (var name : clients.keySet()) {
             if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > LONGEST_NAME) {

@@ -1,5 +1,6 @@
 package io.faultline.scenario.client;
 
+import io.faultline.driver.IdFormat;
 import io.faultline.model.Rate;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
@@ -32,6 +33,16 @@ public record DeclaredClient(
                                         + " a time",
                         byDefault = "4")
                 int keys,
+        @Setting(
+                        value =
+                                "the form of $id: text as in orders-k2-17, a 32-bit integer,"
+                                        + " lower-case letters, or a UUID",
+                        byDefault = "text")
+                IdFormat id,
+        @Setting(
+                        "HTTP requests that precede the operations, such as a registration and a"
+                                + " login; repeated after status 401")
+                List<RequestTemplate> setup,
         @Setting("the existing accounts between which transfer moves money") List<Literal> accounts,
         @Setting(
                         "stores the unique $id; without list, it overwrites the value of $key;"
@@ -58,6 +69,7 @@ public record DeclaredClient(
 
     public DeclaredClient {
         accounts = List.copyOf(accounts);
+        setup = List.copyOf(setup);
         checkCount("concurrency", concurrency);
         checkCount("keys", keys);
         var operations =
@@ -71,6 +83,7 @@ public record DeclaredClient(
                 "kafka",
                 kafka.isPresent(),
                 operations.values().stream().anyMatch(it -> it.topic().isPresent()));
+        SetupRules.check(setup, http.isPresent(), operations.values());
         if (transfer.isEmpty() && !accounts.isEmpty()) {
             throw new IllegalArgumentException("accounts apply only to transfers; remove them");
         }

@@ -1,12 +1,16 @@
 package io.faultline.scenario.client;
 
+import io.faultline.driver.Placeholders;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.format.Literal;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// How a client reaches a service over HTTP, and what its responses mean.
@@ -29,7 +33,8 @@ public record HttpService(
                                 "the statuses that mean that the request had no effect; any status"
                                         + " in neither list leaves the outcome unknown",
                         byDefault = "[4xx]")
-                List<Literal> refused) {
+                List<Literal> refused,
+        @Setting("headers of every request, such as Authorization") Map<String, Literal> headers) {
 
     private static final int HIGHEST_PORT = 65_535;
 
@@ -37,6 +42,13 @@ public record HttpService(
         hosts = List.copyOf(hosts);
         ok = List.copyOf(ok);
         refused = List.copyOf(refused);
+        headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+        headers.forEach(RequestTemplate::checkHeader);
+        if (headers.values().stream().anyMatch(it -> !Placeholders.in(it.text()).isEmpty())) {
+            throw new IllegalArgumentException(
+                    "headers of every request can contain saved values, but not $id or $key; move"
+                            + " that header to its operation");
+        }
         checkAddress(hosts, port, timeout);
         Require.notNegative("retries", retries);
         if (ok.isEmpty()) {

@@ -37,10 +37,24 @@ public record RequestTemplate(
         @Setting(
                         "for balances and transaction: the JSONPath of the balances or the"
                                 + " completed operations; default: the whole body")
-                Optional<String> values) {
+                Optional<String> values,
+        @Setting(
+                        "for list and copy: the query parameter that numbers the pages, which are"
+                                + " then all read; default: one request returns everything")
+                Optional<String> pageParameter,
+        @Setting(
+                        "for setup: the JSONPath of each value to save from the response, by the"
+                                + " name under which later requests use it")
+                Map<String, String> save) {
 
     public RequestTemplate {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+        save = Collections.unmodifiableMap(new LinkedHashMap<>(save));
+        if (pageParameter.filter(it -> topic.isPresent() || !it.matches("[\\w.%-]+")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "pageParameter must be the name of a query parameter of an HTTP request, as in page; got '%s'"
+                            .formatted(pageParameter.get()));
+        }
         var paths = Stream.of(get, post, put, patch).flatMap(Optional::stream).toList();
         if (paths.size() + topic.stream().count() != 1) {
             throw new IllegalArgumentException(
@@ -81,7 +95,7 @@ public record RequestTemplate(
         }
     }
 
-    private static void checkHeader(String name, Literal value) {
+    static void checkHeader(String name, Literal value) {
         try {
             HttpRequest.newBuilder().header(name, value.text());
         } catch (IllegalArgumentException e) {
@@ -107,12 +121,15 @@ public record RequestTemplate(
         return json.isPresent() || body.isPresent() || key.isPresent() || !headers.isEmpty();
     }
 
-    List<String> placeholders() {
+    /// Everything in which a placeholder or a saved value can stand.
+    Stream<String> texts() {
         return Stream.concat(
-                        Stream.of(get, post, put, patch, key, body, json.map(JsonText::text))
-                                .flatMap(Optional::stream),
-                        headers.values().stream().map(Literal::text))
-                .flatMap(text -> Placeholders.in(text).stream())
-                .toList();
+                Stream.of(get, post, put, patch, key, body, json.map(JsonText::text))
+                        .flatMap(Optional::stream),
+                headers.values().stream().map(Literal::text));
+    }
+
+    List<String> placeholders() {
+        return texts().flatMap(text -> Placeholders.in(text).stream()).toList();
     }
 }

@@ -58,6 +58,7 @@ final class ClientPhases {
                                     parts.add(
                                             ClientProcess.of(
                                                     name,
+                                                    List.copyOf(all.names()).indexOf(name),
                                                     client,
                                                     directory,
                                                     scenario.phases().verify(),

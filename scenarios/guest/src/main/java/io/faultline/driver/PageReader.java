@@ -1,0 +1,57 @@
+package io.faultline.driver;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Reads a list page by page, by counting up a query parameter.
+///
+/// Services number their pages from 0 or from 1, and answer for a page outside the list with an
+/// empty one, an error, or the nearest page again. This copes with all of them.
+record PageReader(ServiceOperation operation, String parameter) {
+    private static final int MOST_PAGES = 10_000;
+
+    /// The pages, without any that repeats the one before it.
+    List<String> read(String server, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        var pages = new ArrayList<String>();
+        List<String> previous = List.of();
+        for (int number = 0; number < MOST_PAGES; number++) {
+            var page = page(server, values, number);
+            var items = operation.values(page);
+            boolean isNew = !items.isEmpty() && !items.equals(previous);
+            if (isNew || items.isEmpty()) {
+                pages.addAll(page);
+            }
+            if (!isNew && (number > 1 || number == 1 && items.isEmpty())) {
+                return pages;
+            }
+            previous = items;
+        }
+        throw RequestException.unreadable(
+                "'%s' has more than %s pages; raise their size"
+                        .formatted(operation.name(), MOST_PAGES));
+    }
+
+    private List<String> page(String server, Map<String, String> values, int number)
+            throws RequestException, InterruptedException {
+        var request = operation.request();
+        var path = request.text("path");
+        var numbered =
+                request.with(
+                        "path", path + (path.contains("?") ? "&" : "?") + parameter + "=" + number);
+        try {
+            return operation
+                    .transport()
+                    .send(
+                            server,
+                            number == 0 ? numbered : numbered.with("mayBeMissing", "true"),
+                            values);
+        } catch (RequestException e) {
+            if (number == 0 && e.reason() == RequestException.Cause.REJECTED) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.faultline.driver;
+
+import com.jayway.jsonpath.JsonPath;
+import com.jayway.jsonpath.JsonPathException;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The requests that precede a client's operations, such as a registration and a login. They are
+/// repeated when the service answers with status 401.
+final class SessionSetup {
+    private final List<DriverArguments> steps;
+    private final SavedValues saved;
+
+    /// The steps that have succeeded once. A service may refuse them later, as a second
+    /// registration.
+    private final Set<DriverArguments> succeeded = new HashSet<>();
+
+    private final boolean isRestart;
+    private int completions;
+
+    /// Sends a request without any set-up, and returns the body of a successful response.
+    @FunctionalInterface
+    interface Sender {
+        String send(DriverArguments request) throws RequestException, InterruptedException;
+    }
+
+    /// @param isRestart whether an earlier process of the client may have run the steps
+    SessionSetup(DriverArguments settings, boolean isRestart) {
+        this.isRestart = isRestart;
+        steps = settings.words("steps").stream().map(settings::below).toList();
+        saved =
+                new SavedValues(
+                        steps.stream()
+                                .flatMap(it -> it.below("save").values().keySet().stream())
+                                .toList());
+    }
+
+    boolean isEmpty() {
+        return steps.isEmpty();
+    }
+
+    SavedValues saved() {
+        return saved;
+    }
+
+    /// Runs the steps, unless they have run since the caller last saw them complete.
+    ///
+    /// @param known the result of the caller's last call; 0 to run them only if they never have
+    /// @return how often they have completed
+    synchronized int runAfter(int known, Sender sender)
+            throws RequestException, InterruptedException {
+        if (completions == known) {
+            for (var step : steps) {
+                run(step, sender);
+            }
+            completions++;
+        }
+        return completions;
+    }
+
+    private void run(DriverArguments step, Sender sender)
+            throws RequestException, InterruptedException {
+        var wanted = step.below("save").values();
+        try {
+            var body = sender.send(step);
+            for (var each : wanted.entrySet()) {
+                saved.put(each.getKey(), select(body, each.getKey(), each.getValue()));
+            }
+            succeeded.add(step);
+        } catch (RequestException e) {
+            boolean isRepeated = succeeded.contains(step) || isRestart && wanted.isEmpty();
+            if (!isRepeated || e.reason() != RequestException.Cause.REJECTED) {
+                // The operation that needed the set-up was never sent.
+                throw new RequestException(e.reason(), "setup: " + e.getMessage(), true);
+            }
+        }
+    }
+
+    private static String select(String body, String name, String path) throws RequestException {
+        Object value;
+        try {
+            value =
+                    path.equals("$") && !body.startsWith("\"")
+                            ? body.strip()
+                            : JsonPath.parse(body).read(path);
+        } catch (JsonPathException | IllegalArgumentException _) {
+            value = null;
+        }
+        return ServiceOperation.flatten(value)
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElseThrow(() ->
+                        RequestException.rejected(
+                                "cannot save %s, because %s selects nothing in %s"
+                                        .formatted(name, path, RequestException.quote(body))));
+    }
+}

@@ -1,0 +1,60 @@
+package io.faultline.scenario.client;
+
+import io.faultline.driver.Placeholders;
+import io.faultline.driver.SavedValues;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+
+/// What a client's set-up requests, and the values that they save, must satisfy.
+final class SetupRules {
+    private SetupRules() {}
+
+    static void check(
+            List<RequestTemplate> setup, boolean hasHttp, Collection<RequestTemplate> operations) {
+        require(
+                setup.isEmpty() || hasHttp,
+                "setup applies only to a client with HTTP operations; remove it");
+        var references =
+                new SavedValues(setup.stream().flatMap(it -> it.save().keySet().stream()).toList());
+        var saved = new HashSet<String>();
+        for (var step : setup) {
+            require(
+                    step.topic().isEmpty()
+                            && step.selector().isEmpty()
+                            && step.pageParameter().isEmpty(),
+                    "a request in setup must not have topic, ids, values or pageParameter; 'save'"
+                            + " takes values from its response");
+            require(
+                    step.placeholders().isEmpty(),
+                    "a request in setup belongs to no operation, so it has no $id or $key");
+            step.texts()
+                    .flatMap(text -> references.in(text).stream())
+                    .forEach(name ->
+                            require(
+                                    saved.contains(name),
+                                    "setup uses $%s before it is saved; reorder the requests"
+                                            .formatted(name)));
+            for (var name : step.save().keySet()) {
+                require(
+                        name.matches("[a-zA-Z]\\w*") && !Placeholders.NAMES.contains(name),
+                        "a saved value needs a name of letters and digits other than %s; got '%s'"
+                                .formatted(String.join(", ", Placeholders.NAMES), name));
+                saved.add(name);
+            }
+        }
+        require(
+                operations.stream()
+                        .filter(it -> it.topic().isPresent())
+                        .flatMap(RequestTemplate::texts)
+                        .allMatch(text -> references.in(text).isEmpty()),
+                "a Kafka record cannot contain a saved value; remove it");
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}
