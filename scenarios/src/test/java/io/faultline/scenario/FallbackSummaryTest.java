@@ -1,0 +1,43 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.Changed;
+import io.faultline.report.verdict.Note;
+import io.faultline.report.verdict.Verdict;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// Nobody can read the verdict of a run on a fallback without seeing that.
+class FallbackSummaryTest {
+    private static List<String> summary(String topic) {
+        var run =
+                Run.of(
+                        InlineRuns.scenario(
+                                "programs: { app: { main: %s } }\nphases: { chaos: 1s }\n",
+                                ScriptedProgram.class.getName()),
+                        "",
+                        "");
+        var verdict =
+                new Verdict(
+                        run.result().verdict().judgements(),
+                        List.of(new Note(topic, "db is a substitute")));
+        return new Run(Changed.in(run.result(), "verdict", verdict), run.remains())
+                .summary()
+                .lines()
+                .toList();
+    }
+
+    @Test
+    void theNoteOfAFallbackFollowsTheFirstLineUnlikeOtherNotes() {
+        assertThat(summary(Note.FALLBACK))
+                .element(1)
+                .isEqualTo("  note  fallback: db is a substitute");
+        assertThat(summary("substitute"))
+                .contains("  note  substitute: db is a substitute")
+                .element(1)
+                .isEqualTo("");
+    }
+}
