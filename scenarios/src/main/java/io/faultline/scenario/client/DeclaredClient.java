@@ -39,10 +39,6 @@ public record DeclaredClient(
                                         + " lower-case letters, or a UUID",
                         byDefault = "text")
                 IdFormat id,
-        @Setting(
-                        "HTTP requests that precede the operations, such as a registration and a"
-                                + " login; repeated after status 401")
-                List<RequestTemplate> setup,
         @Setting("the existing accounts between which transfer moves money") List<Literal> accounts,
         @Setting(
                         "stores the unique $id; without list, it overwrites the value of $key;"
@@ -63,7 +59,11 @@ public record DeclaredClient(
         @Setting(
                         "runs the appends and reads in $operations as one transaction, and returns"
                                 + " them with the lists that were read; default: none")
-                Optional<RequestTemplate> transaction) {
+                Optional<RequestTemplate> transaction,
+        @Setting(
+                        "HTTP requests that precede the operations, such as a registration and a"
+                                + " login; repeated after status 401")
+                List<RequestTemplate> setup) {
 
     private static final int MOST = 1000;
 
