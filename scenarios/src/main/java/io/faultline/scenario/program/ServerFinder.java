@@ -100,13 +100,7 @@ public final class ServerFinder {
     }
 
     private Installation at(NativeServer.Origin origin, Path path) {
-        var product =
-                origin.products().stream()
-                        .filter(it -> path.endsWith(it.getKey()))
-                        .findFirst()
-                        .map(Map.Entry::getValue)
-                        .orElse(origin.product());
-        return (Files.isDirectory(path) ? in(origin, path).findFirst() : inspect(path, product))
+        return (Files.isDirectory(path) ? in(origin, path).findFirst() : inspect(origin, path))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "%s is not an installation of %s; 'path' must name its executable %s, or the directory above it"
@@ -147,12 +141,11 @@ public final class ServerFinder {
                 .flatMap(product ->
                         directories.stream()
                                 .flatMap(it ->
-                                        inspect(it.resolve(product.getKey()), product.getValue())
-                                                .stream()));
+                                        inspect(origin, it.resolve(product.getKey())).stream()));
     }
 
     /// Empty if the file does not run, or prints no version.
-    private Optional<Installation> inspect(Path file, String product) {
+    private Optional<Installation> inspect(NativeServer.Origin origin, Path file) {
         if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
             return Optional.empty();
         }
@@ -171,6 +164,12 @@ public final class ServerFinder {
             var output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                             .replace(executable.toString(), "");
+            var product =
+                    origin.products().stream()
+                            .map(Map.Entry::getValue)
+                            .filter(output::contains)
+                            .findFirst()
+                            .orElse(origin.product());
             return VERSION.matcher(output)
                     .results()
                     .findFirst()

@@ -82,9 +82,9 @@ class ServerChooserTest {
     void aPathPrecedesTheInstallationWhichPrecedesConda() throws IOException {
         installMicromamba();
         script("bin/valkey-server", "echo Valkey server v=8.1.2");
-        var own = script("own/bin/redis-server", "echo Redis server v=6.2.0");
+        var own = script("own/bin/redis-server", "echo Valkey server v=9.0.0");
 
-        assertThat(find(own, null)).hasToString("Redis 6.2.0");
+        assertThat(find(own, null)).hasToString("Valkey 9.0.0");
         assertThat(find(own.getParent().getParent(), null).executable()).isEqualTo(own);
         assertThat(find(null, null)).hasToString("Valkey 8.1.2");
         assertThat(place.resolve("calls")).doesNotExist();
