@@ -68,8 +68,8 @@ plans:
   quartz-145:
     seed: 1
     faults: |
-      - { during: 5306ms..7500ms, isolation: { nodes: [timer] } }
-      - { during: 15316ms..17500ms, isolation: { nodes: [timer] } }
+      - { during: 5326ms..7500ms, isolation: { nodes: [timer] } }
+      - { during: 15336ms..17500ms, isolation: { nodes: [timer] } }
 
   # A commit is retried on a new connection, and the delayed original then commits the next transaction.
   kafka-17754:
