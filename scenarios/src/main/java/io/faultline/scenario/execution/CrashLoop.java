@@ -38,6 +38,7 @@ public final class CrashLoop {
 
     private static final class Attempt {
         private String lastLine = "";
+        private Optional<String> exception = Optional.empty();
         private boolean counts;
 
         Attempt(boolean counts) {
@@ -45,8 +46,8 @@ public final class CrashLoop {
         }
     }
 
-    /// @param lastLine without its digits, which may be a time
-    private record Exit(int code, String lastLine) {}
+    /// @param cause its last uncaught exception, or else its last line
+    private record Exit(int code, String cause) {}
 
     private CrashLoop(Scenario scenario) {
         scenario.programs().ifPresent(programs -> unstarted.addAll(programs.hosts()));
@@ -99,6 +100,8 @@ public final class CrashLoop {
             case Printed(var line, _)
                     when !line.isBlank() && !Character.isWhitespace(line.charAt(0)) ->
                     attempt(host).lastLine = line;
+            case ProgramObserved.UncaughtException thrown ->
+                    attempt(host).exception = Optional.of(thrown.exception());
             case PortOpened _ -> attempt(host).counts = false;
             case ConnectionFailed failed -> attempt(failed.node().name()).counts = false;
             case ProgramExited(int code) -> {
@@ -114,7 +117,7 @@ public final class CrashLoop {
     }
 
     private boolean exited(String host, int code) {
-        var exit = new Exit(code, attempt(host).lastLine.replaceAll("\\d+", ""));
+        var exit = new Exit(code, attempt(host).exception.orElse(attempt(host).lastLine));
         var row = exits.computeIfAbsent(host, _ -> new ArrayList<>());
         boolean counts =
                 attempt(host).counts
