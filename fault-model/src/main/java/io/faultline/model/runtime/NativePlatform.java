@@ -17,7 +17,7 @@ import io.faultline.supervisor.TracedCall;
 import java.time.Duration;
 
 /// A node as the host of one start of a native program. Its steps are events of the program, so
-/// they stand still while the node is paused.
+/// they stall while the node is paused.
 final class NativePlatform implements SimulatedHost {
     private final SupervisedProcess process;
     private final Node node;

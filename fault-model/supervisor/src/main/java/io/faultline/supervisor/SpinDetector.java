@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Runs a thread's own code, and watches for loops without a system call. Other threads and virtual
-/// time stand still meanwhile, so a loop that waits for them would never end.
+/// time are paused meanwhile, so a loop that waits for them would never end.
 ///
 /// A thread that computes for long is interrupted and examined by a [SpinProbe]. If that finds no
 /// cycle before the limit, the process is killed. Both go by processor time, so that a loaded
