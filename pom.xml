@@ -80,7 +80,9 @@
     <h2.version>2.4.240</h2.version>
     <jedis-mock.version>1.1.17</jedis-mock.version>
     <kafka.version>4.1.1</kafka.version>
+    <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
     <metrics-core.version>4.2.40</metrics-core.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <snappy-java.version>1.1.10.5</snappy-java.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <!-- The native servers that come from conda-forge where none is installed. -->

@@ -38,13 +38,15 @@ public final class ClientDriver {
                                 new SessionSetup(settings.below("setup"), isRestart))
                         : null;
         var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
+        var sql = settings.has("sql") ? new SqlTransport(settings.below("sql")) : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
         for (var name : settings.words("operations")) {
             var request = settings.below(name);
+            var other = request.optional("topic").isPresent() ? kafka : sql;
             endpoints.put(
                     name,
                     new ServiceOperation(
-                            request.optional("topic").isPresent() ? kafka : http, request));
+                            request.optional("path").isPresent() ? http : other, request));
         }
         var ids =
                 new UniqueIds(

@@ -100,7 +100,7 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
     String ids(List<String> response, UniqueIds ids) throws RequestException {
         var own = ids.own(values(response));
         if (own.isEmpty()
-                && request.optional("topic").isEmpty()
+                && request.optional("path").isPresent()
                 && !response.stream().allMatch(shape::fits)) {
             throw unreadable(response);
         }

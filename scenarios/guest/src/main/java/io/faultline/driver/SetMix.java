@@ -120,7 +120,9 @@ final class SetMix implements OperationMix {
 
     private List<Action> listings(String verb, ServiceOperation endpoint) {
         // A copy on the same server is another place.
-        var suffix = verb.equals("scan") ? endpoint.request().optional("path").orElse("") : "";
+        var request = endpoint.request();
+        var place = request.optional("path").or(() -> request.optional("query").map(_ -> "/copy"));
+        var suffix = verb.equals("scan") ? place.orElse("") : "";
         return endpoint.servers().stream()
                 .<Action>map(server ->
                         session ->

@@ -15,7 +15,8 @@ interface Transport {
     /// Sends a request once.
     ///
     /// @param values of the placeholders
-    /// @return the body of the response, or all records of a topic; empty if nothing was found
+    /// @return the body of the response, all records of a topic, or the first column of all rows;
+    ///   empty if nothing was found
     List<String> send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException;
 }

@@ -25,7 +25,6 @@ final class ClientChecks extends Checks {
         bindings.at("clients", Clients.class)
                 .ifPresent(clients -> {
                     checkSelectors();
-                    checkLibraries();
                     bindings.at("phases.verify", Duration.class)
                             .filter(verify -> verify.value().compareTo(SHORTEST_VERIFY) < 0)
                             .ifPresent(verify ->
@@ -36,6 +35,7 @@ final class ClientChecks extends Checks {
                     var programs = bindings.at("programs", Programs.class);
                     if (programs.isPresent()) {
                         checkHosts(clients.value(), programs.get().value());
+                        checkLibraries(programs.get().value());
                     } else if (problems.isEmpty()) {
                         problems.add(
                                 clients.place(),
@@ -87,10 +87,10 @@ final class ClientChecks extends Checks {
         }
     }
 
-    private void checkLibraries() {
+    private void checkLibraries(Programs programs) {
         for (var client : bindings.all(DeclaredClient.class)) {
             try {
-                DriverClassPath.of(client.value());
+                DriverClassPath.of(client.value(), programs);
             } catch (IllegalArgumentException e) {
                 problems.add(client.place(), e.getMessage());
             }

@@ -4,6 +4,8 @@ import io.faultline.driver.ClientDriver;
 import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,7 @@ public final class ClientProcess {
             String name,
             int index,
             DeclaredClient client,
+            Programs programs,
             Path directory,
             Duration verify,
             Optional<LoadProfile> load,
@@ -39,7 +42,8 @@ public final class ClientProcess {
         process.add("index", index);
         process.add("verify", verify);
         process.add(client);
-        var classPath = new ArrayList<>(DriverClassPath.of(client));
+        client.sql().ifPresent(sql -> process.add(sql, sql.kind(programs)));
+        var classPath = new ArrayList<>(DriverClassPath.of(client, programs));
         load.ifPresent(profile -> {
             process.add("load", profile.text(0));
             classPath.add(DriverClassPath.pacing());
@@ -95,6 +99,16 @@ public final class ClientProcess {
         }
     }
 
+    private void add(SqlDatabase sql, ServiceKind kind) {
+        add("sql.hosts", sql.hosts());
+        add("sql.port", sql.port().orElse(kind.port()));
+        add("sql.server", kind.name());
+        add("sql.database", sql.database());
+        add("sql.user", sql.user());
+        add("sql.timeout", sql.timeout());
+        sql.password().ifPresent(password -> add("sql.password", password));
+    }
+
     private void addRequest(String name, RequestTemplate request) {
         add(name + ".operation", name);
         add(name + ".repeatable", ClientWorkload.isRepeatable(name, request));
@@ -104,6 +118,7 @@ public final class ClientProcess {
                     add(name + ".path", target.getValue());
                 });
         request.topic().ifPresent(topic -> add(name + ".topic", topic));
+        request.query().ifPresent(query -> add(name + ".query", query));
         request.key().ifPresent(key -> add(name + ".key", key));
         request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
         request.json().ifPresent(json -> add(name + ".json", json.text()));

@@ -70,6 +70,11 @@ enum ClientWorkload {
                     "%s must be an HTTP request; topics are for a client that writes ids and lists them"
                             .formatted(name));
         }
+        if (request.query().isPresent() && (this == BANK || this == TRANSACTIONS)) {
+            throw new IllegalArgumentException(
+                    "%s must be an HTTP request; queries are for write, append, read, list and copy"
+                            .formatted(name));
+        }
         if (isKafka && READ_ONLY.contains(name) && request.hasContent()) {
             throw new IllegalArgumentException(
                     "%s reads a topic, so it must have only topic and ids".formatted(name));
@@ -120,10 +125,13 @@ enum ClientWorkload {
         for (var placeholder : known) {
             if (!used.contains(placeholder) && !sendsIdAlone && isNeeded(placeholder, keys)) {
                 throw new IllegalArgumentException(
-                        "%s must contain $%s in its path, headers or body%s"
+                        "%s must contain $%s in its %s%s"
                                 .formatted(
                                         name,
                                         placeholder,
+                                        request.query().isPresent()
+                                                ? "query"
+                                                : "path, headers or body",
                                         placeholder.equals(KEY)
                                                 ? ", unless there is only one key"
                                                 : ""));

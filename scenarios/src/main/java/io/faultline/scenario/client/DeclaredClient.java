@@ -17,6 +17,7 @@ public record DeclaredClient(
         @Setting("the service that receives the HTTP requests; default: none")
                 Optional<HttpService> http,
         @Setting("the cluster that has the topics; default: none") Optional<KafkaCluster> kafka,
+        @Setting("the database that runs the queries; default: none") Optional<SqlDatabase> sql,
         @Setting(
                         value =
                                 "the average rate of operations, at random intervals; lower while"
@@ -78,11 +79,15 @@ public record DeclaredClient(
         checkUse(
                 "http",
                 http.isPresent(),
-                operations.values().stream().anyMatch(it -> it.topic().isEmpty()));
+                operations.values().stream().anyMatch(RequestTemplate::isHttp));
         checkUse(
                 "kafka",
                 kafka.isPresent(),
                 operations.values().stream().anyMatch(it -> it.topic().isPresent()));
+        checkUse(
+                "sql",
+                sql.isPresent(),
+                operations.values().stream().anyMatch(it -> it.query().isPresent()));
         SetupRules.check(setup, http.isPresent(), operations.values());
         if (transfer.isEmpty() && !accounts.isEmpty()) {
             throw new IllegalArgumentException("accounts apply only to transfers; remove them");
@@ -109,9 +114,9 @@ public record DeclaredClient(
         if (isGiven != isUsed) {
             throw new IllegalArgumentException(
                     (isUsed
-                                    ? "its requests need '%1$s', as in %1$s: { hosts: NAME }"
+                                    ? "its requests need '%1$s', as in %1$s: { hosts: NAME%2$s }"
                                     : "no request uses '%s'; remove it")
-                            .formatted(protocol));
+                            .formatted(protocol, protocol.equals("sql") ? ", database: NAME" : ""));
         }
     }
 
@@ -143,7 +148,10 @@ public record DeclaredClient(
 
     /// The hosts to which it connects.
     public List<NodeId> hosts() {
-        return Stream.of(http.map(HttpService::hosts), kafka.map(KafkaCluster::hosts))
+        return Stream.of(
+                        http.map(HttpService::hosts),
+                        kafka.map(KafkaCluster::hosts),
+                        sql.map(SqlDatabase::hosts))
                 .flatMap(Optional::stream)
                 .flatMap(List::stream)
                 .toList();

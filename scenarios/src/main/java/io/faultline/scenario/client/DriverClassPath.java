@@ -4,6 +4,7 @@ import com.jayway.jsonpath.InvalidPathException;
 import com.jayway.jsonpath.JsonPath;
 
 import io.faultline.driver.ClientDriver;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.Libraries;
 import io.faultline.scenario.program.SourceFile;
@@ -37,15 +38,18 @@ public final class DriverClassPath {
 
     private DriverClassPath() {}
 
-    /// Maven fetches Kafka's client library on first use.
+    /// Maven fetches Kafka's client library and the JDBC driver on first use.
     ///
     /// @throws IllegalArgumentException if it cannot
-    public static List<Path> of(DeclaredClient client) {
-        var kafka =
-                client.kafka().stream()
-                        .map(_ -> new Libraries(List.of(ServiceKind.kafkaClients())).classPath())
-                        .flatMap(text -> ClassPath.of(text, "kafka").places().stream());
-        return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), kafka)
+    public static List<Path> of(DeclaredClient client, Programs programs) {
+        var fetched =
+                Stream.of(
+                                client.kafka().map(_ -> ServiceKind.kafkaClients()),
+                                client.sql().flatMap(sql -> sql.kind(programs).jdbcDriver()))
+                        .flatMap(Optional::stream)
+                        .map(library -> new Libraries(List.of(library)).classPath())
+                        .flatMap(text -> ClassPath.of(text, "client").places().stream());
+        return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), fetched)
                 .distinct()
                 .toList();
     }

@@ -25,14 +25,18 @@ public record RequestTemplate(
                         "the Kafka topic to which write produces a record, or which list or copy"
                                 + " reads from the beginning; default: none")
                 Optional<String> topic,
+        @Setting(
+                        "the SQL statement that the database runs; read, list and copy take the"
+                                + " first column of its rows; default: none")
+                Optional<String> query,
         @Setting("the key of the Kafka record; default: $key") Optional<String> key,
         @Setting("the headers of the request or record") Map<String, Literal> headers,
         @Setting("the body, written as YAML and sent as JSON; default: none")
                 Optional<JsonText> json,
         @Setting("the body as text; default: none, or $id for a record") Optional<String> body,
         @Setting(
-                        "for read, list and copy: the JSONPath of the ids in the response or in"
-                                + " each record; default: the whole body, as JSON or plain text")
+                        "for read, list and copy: the JSONPath of the ids in the response, or in"
+                            + " each record or row; default: the whole body, as JSON or plain text")
                 Optional<String> ids,
         @Setting(
                         "for balances and transaction: the JSONPath of the balances or the"
@@ -50,19 +54,29 @@ public record RequestTemplate(
     public RequestTemplate {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
         save = Collections.unmodifiableMap(new LinkedHashMap<>(save));
-        if (pageParameter.filter(it -> topic.isPresent() || !it.matches("[\\w.%-]+")).isPresent()) {
+        if (pageParameter
+                .filter(it -> topic.isPresent() || query.isPresent() || !it.matches("[\\w.%-]+"))
+                .isPresent()) {
             throw new IllegalArgumentException(
                     "pageParameter must be the name of a query parameter of an HTTP request, as in page; got '%s'"
                             .formatted(pageParameter.get()));
         }
         var paths = Stream.of(get, post, put, patch).flatMap(Optional::stream).toList();
-        if (paths.size() + topic.stream().count() != 1) {
+        if (paths.size() + topic.stream().count() + query.stream().count() != 1) {
             throw new IllegalArgumentException(
-                    "a request must have exactly one of get, post, put, patch and topic, as in"
-                            + " post: /orders");
+                    "a request must have exactly one of get, post, put, patch, topic and query, as"
+                            + " in post: /orders");
         }
         if (json.isPresent() && body.isPresent()) {
             throw new IllegalArgumentException("a request must not have both json and body");
+        }
+        if (query.filter(String::isBlank).isPresent()) {
+            throw new IllegalArgumentException(
+                    "query must be a SQL statement, as in select ref from orders");
+        }
+        if (query.isPresent() && (json.isPresent() || body.isPresent() || !headers.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "a query has no json, body or headers; put its values in the statement");
         }
         if (key.isPresent() && topic.isEmpty()) {
             throw new IllegalArgumentException("key applies only to a Kafka record; remove it");
@@ -103,7 +117,12 @@ public record RequestTemplate(
         }
     }
 
-    /// The HTTP method and the path; empty for Kafka.
+    /// Whether it is neither for a topic nor for a database.
+    public boolean isHttp() {
+        return target().isPresent();
+    }
+
+    /// The HTTP method and the path; empty for Kafka and SQL.
     Optional<Map.Entry<String, String>> target() {
         return get.map(path -> Map.entry("GET", path))
                 .or(() -> post.map(path -> Map.entry("POST", path)))
@@ -124,7 +143,7 @@ public record RequestTemplate(
     /// Everything in which a placeholder or a saved value can stand.
     Stream<String> texts() {
         return Stream.concat(
-                Stream.of(get, post, put, patch, key, body, json.map(JsonText::text))
+                Stream.of(get, post, put, patch, query, key, body, json.map(JsonText::text))
                         .flatMap(Optional::stream),
                 headers.values().stream().map(Literal::text));
     }

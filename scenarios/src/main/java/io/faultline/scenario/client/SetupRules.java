@@ -21,11 +21,9 @@ final class SetupRules {
         var saved = new HashSet<String>();
         for (var step : setup) {
             require(
-                    step.topic().isEmpty()
-                            && step.selector().isEmpty()
-                            && step.pageParameter().isEmpty(),
-                    "a request in setup must not have topic, ids, values or pageParameter; 'save'"
-                            + " takes values from its response");
+                    step.isHttp() && step.selector().isEmpty() && step.pageParameter().isEmpty(),
+                    "a request in setup must not have topic, query, ids, values or pageParameter;"
+                            + " 'save' takes values from its response");
             require(
                     step.placeholders().isEmpty(),
                     "a request in setup belongs to no operation, so it has no $id or $key");
@@ -46,10 +44,10 @@ final class SetupRules {
         }
         require(
                 operations.stream()
-                        .filter(it -> it.topic().isPresent())
+                        .filter(it -> !it.isHttp())
                         .flatMap(RequestTemplate::texts)
                         .allMatch(text -> references.in(text).isEmpty()),
-                "a Kafka record cannot contain a saved value; remove it");
+                "a Kafka record or a query cannot contain a saved value; remove it");
     }
 
     private static void require(boolean holds, String problem) {

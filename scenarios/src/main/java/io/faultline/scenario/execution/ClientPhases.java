@@ -60,6 +60,7 @@ final class ClientPhases {
                                                     name,
                                                     List.copyOf(all.names()).indexOf(name),
                                                     client,
+                                                    scenario.programs().orElseThrow(),
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,

@@ -4,6 +4,7 @@ import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.client.RequestTemplate;
 
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
                 .clients()
                 .map(it -> it.clients().get(read.client()))
                 .flatMap(it -> read.kind() == Operation.LIST ? it.list() : it.copy())
-                .filter(it -> it.topic().isEmpty())
+                .filter(RequestTemplate::isHttp)
                 .isPresent();
     }
 

@@ -93,6 +93,15 @@ public enum ServiceKind {
         return "org.apache.kafka:kafka-clients:" + version("kafka");
     }
 
+    /// Its JDBC driver as `group:artifact:version`, if it is a SQL database.
+    public Optional<String> jdbcDriver() {
+        return switch (this) {
+            case POSTGRES -> Optional.of("org.postgresql:postgresql:" + version("pgjdbc"));
+            case MARIADB -> Optional.of(library("org.mariadb.jdbc", "mariadb-java-client"));
+            case REDIS, KAFKA, ZOOKEEPER, MONGODB, ETCD -> Optional.empty();
+        };
+    }
+
     /// @throws IllegalArgumentException if the service cannot run on this number of hosts
     public void checkReplicas(int replicas) {
         if (nativeServer().isPresent() && this != ETCD && replicas != 1) {

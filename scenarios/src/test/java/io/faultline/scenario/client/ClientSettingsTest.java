@@ -105,9 +105,11 @@ class ClientSettingsTest {
                     post: /orders             | post: /a b                   | is not a valid path
                     post: /orders             | get: /orders                 | write must use post, put or patch
                     post: /orders             | topic: orders                | its requests need 'kafka'
-                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch and topic
+                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch, topic and query
                     post: /orders             | post: /a, headers: {Host: a} | restricted header name
                     get: /orders              | get: /a, json: "{"           | json is not valid
+                    get: /orders              | query: select 1              | its requests need 'sql', as in sql: { hosts: NAME, database: NAME }
+                    get: /orders              | query: select 1, body: x     | a query has no json, body or headers
                     list:                     | copy:                        | a client must have write and list
                     ids: "$[*].key"           | ids: "$[*"                   | shop.yaml:10:32: ids must be a JSONPath
                     ids: "$[*].key"           | values: "$[*]"               | 'values' does not apply to list; use 'ids'

@@ -1,0 +1,144 @@
+package io.faultline.driver;
+
+import io.faultline.driver.RequestException.Cause;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// Runs each query as one transaction, with the server's JDBC driver and pooled connections.
+final class SqlTransport implements Transport {
+
+    /// The classes of SQLSTATE in which the server rejects a statement or its data, as opposed to
+    /// failing itself or losing the connection.
+    private static final List<String> REJECTIONS =
+            List.of("0A", "21", "22", "23", "25", "27", "3D", "3F", "40", "42", "44", "45", "P0");
+
+    /// The classes that prove that a commit was rolled back: a constraint, or a conflict.
+    private static final List<String> ROLLBACKS = List.of("23", "40");
+
+    /// `statement_completion_unknown`.
+    private static final String UNKNOWN = "40003";
+
+    private final DriverArguments settings;
+    private final Duration timeout;
+    private final Map<String, Queue<Connection>> idle = new ConcurrentHashMap<>(); // never iterated
+
+    SqlTransport(DriverArguments settings) {
+        this.settings = settings;
+        timeout = settings.duration("timeout");
+    }
+
+    @Override
+    public List<String> servers(DriverArguments request) {
+        return settings.words("hosts");
+    }
+
+    @Override
+    public int retries() {
+        return 0;
+    }
+
+    @Override
+    public List<String> send(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException {
+        var query = Placeholders.fill(request.text("query"), values);
+        var what = "%s on %s".formatted(RequestException.quote(query), server);
+        var pool = idle.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
+        var pooled = pool.poll();
+        var connection = pooled == null ? connect(server, what) : pooled;
+        // The statement may commit by itself, before its error.
+        var harmless =
+                query.toLowerCase(Locale.ROOT).contains("commit") ? List.<String>of() : REJECTIONS;
+        try {
+            var rows = execute(connection, query);
+            harmless = ROLLBACKS;
+            connection.commit();
+            pool.add(connection);
+            return rows;
+        } catch (SQLException e) {
+            close(connection);
+            throw new RequestException(
+                    isIn(REJECTIONS, e) ? Cause.REJECTED : Cause.UNAVAILABLE,
+                    what + " failed: " + e.getMessage(),
+                    isIn(harmless, e));
+        }
+    }
+
+    private static boolean isIn(List<String> classes, SQLException failure) {
+        var state = failure.getSQLState();
+        return state != null
+                && !state.equals(UNKNOWN)
+                && classes.stream().anyMatch(state::startsWith);
+    }
+
+    private static List<String> execute(Connection connection, String query) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            var values = new ArrayList<String>();
+            if (statement.execute(query)) {
+                try (var rows = statement.getResultSet()) {
+                    while (rows.next()) {
+                        values.add(rows.getString(1));
+                    }
+                }
+            }
+            values.removeIf(Objects::isNull);
+            return values;
+        }
+    }
+
+    private Connection connect(String server, String what) throws RequestException {
+        boolean isMariaDb = settings.text("server").equals("MARIADB");
+        // PostgreSQL's driver takes whole seconds here.
+        var wait =
+                Long.toString(
+                        isMariaDb ? timeout.toMillis() : Math.ceilDiv(timeout.toMillis(), 1000));
+        var properties = new Properties();
+        properties.setProperty("user", settings.text("user"));
+        settings.optional("password").ifPresent(it -> properties.setProperty("password", it));
+        properties.setProperty("connectTimeout", wait);
+        properties.setProperty("socketTimeout", wait);
+        properties.setProperty(isMariaDb ? "sslMode" : "sslmode", "disable");
+        Connection connection = null;
+        try {
+            connection =
+                    DriverManager.getConnection(
+                            "jdbc:%s://%s:%s/%s"
+                                    .formatted(
+                                            isMariaDb ? "mariadb" : "postgresql",
+                                            server,
+                                            settings.text("port"),
+                                            settings.text("database")),
+                            properties);
+            connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
+            connection.setAutoCommit(false);
+            return connection;
+        } catch (SQLException e) {
+            if (connection != null) {
+                close(connection);
+            }
+            throw new RequestException(
+                    Cause.UNAVAILABLE, what + " could not connect: " + e.getMessage(), true);
+        }
+    }
+
+    /// The server rolls back the open transaction.
+    private static void close(Connection connection) {
+        try {
+            connection.close();
+        } catch (SQLException _) {
+            // It was broken already.
+        }
+    }
+}

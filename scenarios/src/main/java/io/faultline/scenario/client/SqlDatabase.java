@@ -1,0 +1,52 @@
+package io.faultline.scenario.client;
+
+import io.faultline.model.Setting;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// How a client reaches a SQL database.
+public record SqlDatabase(
+        @Setting("the programs or hosts that run PostgreSQL or MariaDB") List<NodeId> hosts,
+        @Setting("the name of the database, as in the service's JDBC URL") String database,
+        @Setting("the port of each host; default: 5432, or 3306 for MariaDB")
+                Optional<Integer> port,
+        @Setting(value = "the user; a backing service accepts any", byDefault = "faultline")
+                String user,
+        @Setting("the user's password; default: none") Optional<Literal> password,
+        @Setting(value = "how long the client waits for the server", byDefault = "5s")
+                Duration timeout) {
+
+    public SqlDatabase {
+        hosts = List.copyOf(hosts);
+        HttpService.checkAddress(hosts, port.orElse(ServiceKind.POSTGRES.port()), timeout);
+        if (!database.matches("[\\w.-]+")) {
+            throw new IllegalArgumentException(
+                    "database must consist of letters, digits, '.', '_' and '-'; got '%s'"
+                            .formatted(database));
+        }
+    }
+
+    /// The server whose protocol the hosts speak. A program that is no backing service counts as
+    /// PostgreSQL.
+    ///
+    /// @throws IllegalArgumentException if they are not all the same kind of SQL database
+    ServiceKind kind(Programs programs) {
+        var kinds =
+                hosts.stream()
+                        .map(host -> programs.service(host.name()).orElse(ServiceKind.POSTGRES))
+                        .distinct()
+                        .toList();
+        if (kinds.size() > 1 || kinds.getFirst().jdbcDriver().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "sql.hosts must all have 'service: postgres', or all 'service: mariadb'; got %s"
+                            .formatted(hosts));
+        }
+        return kinds.getFirst();
+    }
+}
