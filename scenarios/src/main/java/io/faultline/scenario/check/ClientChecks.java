@@ -90,7 +90,7 @@ final class ClientChecks extends Checks {
     private void checkLibraries(Programs programs) {
         for (var client : bindings.all(DeclaredClient.class)) {
             try {
-                DriverClassPath.of(client.value(), programs);
+                DriverClassPath.of(client.value(), programs::service);
             } catch (IllegalArgumentException e) {
                 problems.add(client.place(), e.getMessage());
             }

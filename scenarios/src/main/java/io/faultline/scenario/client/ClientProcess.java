@@ -4,7 +4,6 @@ import io.faultline.driver.ClientDriver;
 import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.ProcessSpec;
-import io.faultline.scenario.Programs;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,6 +24,7 @@ public final class ClientProcess {
     private ClientProcess() {}
 
     /// @param index its position among the clients
+    /// @param services the backing service of each host
     /// @param directory its root directory
     /// @param verify the duration of the phase in which it reads the final state
     /// @param load how its rate varies during chaos, if it does
@@ -32,7 +33,7 @@ public final class ClientProcess {
             String name,
             int index,
             DeclaredClient client,
-            Programs programs,
+            Function<String, Optional<ServiceKind>> services,
             Path directory,
             Duration verify,
             Optional<LoadProfile> load,
@@ -42,8 +43,8 @@ public final class ClientProcess {
         process.add("index", index);
         process.add("verify", verify);
         process.add(client);
-        client.sql().ifPresent(sql -> process.add(sql, sql.kind(programs)));
-        var classPath = new ArrayList<>(DriverClassPath.of(client, programs));
+        client.sql().ifPresent(sql -> process.add(sql, sql.kind(services)));
+        var classPath = new ArrayList<>(DriverClassPath.of(client, services));
         load.ifPresent(profile -> {
             process.add("load", profile.text(0));
             classPath.add(DriverClassPath.pacing());

@@ -4,7 +4,6 @@ import com.jayway.jsonpath.InvalidPathException;
 import com.jayway.jsonpath.JsonPath;
 
 import io.faultline.driver.ClientDriver;
-import io.faultline.scenario.Programs;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.Libraries;
 import io.faultline.scenario.program.SourceFile;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The classes of a client's process. An HTTP client needs only what comes with Faultline.
@@ -40,12 +40,14 @@ public final class DriverClassPath {
 
     /// Maven fetches Kafka's client library and the JDBC driver on first use.
     ///
+    /// @param services the backing service of each host
     /// @throws IllegalArgumentException if it cannot
-    public static List<Path> of(DeclaredClient client, Programs programs) {
+    public static List<Path> of(
+            DeclaredClient client, Function<String, Optional<ServiceKind>> services) {
         var fetched =
                 Stream.of(
                                 client.kafka().map(_ -> ServiceKind.kafkaClients()),
-                                client.sql().flatMap(sql -> sql.kind(programs).jdbcDriver()))
+                                client.sql().flatMap(sql -> sql.kind(services).jdbcDriver()))
                         .flatMap(Optional::stream)
                         .map(library -> new Libraries(List.of(library)).classPath())
                         .flatMap(text -> ClassPath.of(text, "client").places().stream());

@@ -2,13 +2,13 @@ package io.faultline.scenario.client;
 
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// How a client reaches a SQL database.
 public record SqlDatabase(
@@ -35,11 +35,12 @@ public record SqlDatabase(
     /// The server whose protocol the hosts speak. A program that is no backing service counts as
     /// PostgreSQL.
     ///
+    /// @param services the backing service of each host
     /// @throws IllegalArgumentException if they are not all the same kind of SQL database
-    ServiceKind kind(Programs programs) {
+    ServiceKind kind(Function<String, Optional<ServiceKind>> services) {
         var kinds =
                 hosts.stream()
-                        .map(host -> programs.service(host.name()).orElse(ServiceKind.POSTGRES))
+                        .map(host -> services.apply(host.name()).orElse(ServiceKind.POSTGRES))
                         .distinct()
                         .toList();
         if (kinds.size() > 1 || kinds.getFirst().jdbcDriver().isEmpty()) {

@@ -60,7 +60,7 @@ final class ClientPhases {
                                                     name,
                                                     List.copyOf(all.names()).indexOf(name),
                                                     client,
-                                                    scenario.programs().orElseThrow(),
+                                                    scenario.programs().orElseThrow()::service,
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,
