@@ -167,7 +167,8 @@ public record Run(Result result, SimulationOutput remains) {
         var judge = new Judge(scenario);
         var trace = remains.trace();
         var outcome = remains.outcome();
-        var course = new Course(Authority.inCharge(trace), Judge.servers(scenario));
+        var course =
+                new Course(Authority.inCharge(trace), Judge.servers(scenario), remains.requests());
         var history = new History(course, judge.circumstances(trace, outcome));
         var measuring = judge.measure(course, outcome.clock());
         var mandates = judge.check(course);

@@ -7,6 +7,7 @@ import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.RequestLog;
 import io.faultline.model.network.Message;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
@@ -26,7 +27,7 @@ import java.util.Optional;
 @Entity
 abstract class HostedProcess extends Guest {
     private final NetworkStack network;
-    private final OutputObserver printed = new OutputObserver();
+    private final OutputObserver printed;
     private final HostDisks disks;
     private final StartDate startDate;
     private final Lifetime lifetime;
@@ -50,6 +51,8 @@ abstract class HostedProcess extends Guest {
         super(name, world.node(lifetime.node));
         this.network = NameService.of(world).stack(host());
         this.lifetime = lifetime;
+        var requests = RequestLog.of(world);
+        this.printed = new OutputObserver(line -> requests.take(name, line));
         this.disks = HostDisks.of(world);
         this.startDate = StartDate.of(world);
         lifetime.folder.ifPresent(root -> disks.add(lifetime.node.name(), root));

@@ -2,6 +2,7 @@ package io.faultline.report.course;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.Requests;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Servers;
 
@@ -33,6 +34,7 @@ public final class Course {
     private final Supplier<Trace> trace;
     private final Predicate<Class<?>> expected;
     private final Servers servers;
+    private final Requests requests;
     private final Map<Class<?>, Object> known = new HashMap<>();
     private final Map<Class<?>, List<Reader>> readers = new HashMap<>();
     private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> concerned = new HashMap<>();
@@ -51,16 +53,22 @@ public final class Course {
 
     /// @param trace of a run that is over, as a member sees it
     public Course(Trace trace) {
-        this(trace, Servers.UNDECLARED);
+        this(trace, Servers.UNDECLARED, Requests.NONE);
     }
 
     /// @param servers the hosts whose output is no part of the [#clientHistory]
-    public Course(Trace trace, Servers servers) {
-        this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers);
+    /// @param requests those behind its calls
+    public Course(Trace trace, Servers servers, Requests requests) {
+        this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers, requests);
     }
 
     /// @param expected whether there can be observations of a kind
-    private Course(Supplier<Trace> trace, Predicate<Class<?>> expected, Servers servers) {
+    private Course(
+            Supplier<Trace> trace,
+            Predicate<Class<?>> expected,
+            Servers servers,
+            Requests requests) {
+        this.requests = requests;
         this.servers = servers;
         this.trace = trace;
         this.expected = expected;
@@ -75,7 +83,7 @@ public final class Course {
 
     /// @param servers the hosts whose output is no part of the [#clientHistory]
     public static Course as(Authority authority, Trace trace, Servers servers) {
-        return new Course(new Reading(trace, authority)::trace, _ -> true, servers);
+        return new Course(new Reading(trace, authority)::trace, _ -> true, servers, Requests.NONE);
     }
 
     /// The trace of the run, as far as it has gone.
@@ -87,7 +95,7 @@ public final class Course {
     /// has continued.
     public ClientHistory clientHistory() {
         if (clientHistory == null || clientHistory.entries() != trace().size()) {
-            clientHistory = ClientHistory.of(trace(), servers);
+            clientHistory = ClientHistory.of(trace(), servers, requests);
         }
         return clientHistory;
     }

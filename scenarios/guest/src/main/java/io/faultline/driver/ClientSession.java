@@ -1,5 +1,7 @@
 package io.faultline.driver;
 
+import io.faultline.model.history.RequestLog;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,15 +53,21 @@ final class ClientSession {
         boolean isRefused = true;
         for (int left = endpoint.transport().retries(); true; left--) {
             try {
-                var result =
-                        decoder.decode(
-                                endpoint.send(
-                                        servers.get(Math.floorMod(turn++, servers.size())),
-                                        values));
-                System.out.println(("call " + id + " returned " + result).stripTrailing());
+                var server = servers.get(Math.floorMod(turn++, servers.size()));
+                report(endpoint, RequestLog.SENT, id, server);
+                var answer = endpoint.exchange(server, values);
+                var result = decoder.decode(answer.documents());
+                report(endpoint, RequestLog.ENDED, id, answer.account());
+                var verb = endpoint.request().has("save") ? " was assigned " : " returned ";
+                System.out.println(("call " + id + verb + result).stripTrailing());
 
                 return result;
             } catch (RequestException e) {
+                report(
+                        endpoint,
+                        e.isRefused() ? RequestLog.REFUSED : RequestLog.ENDED,
+                        id,
+                        e.getMessage());
                 isRefused &= e.isRefused();
                 if (e.reason() == RequestException.Cause.UNREADABLE) {
                     StatusLine.MISREAD.print(e.logText());
@@ -77,6 +85,18 @@ final class ClientSession {
                 }
                 Thread.sleep(BACKOFF);
             }
+        }
+    }
+
+    private static void report(ServiceOperation endpoint, String kind, String call, String text) {
+        if (endpoint.reportsAttempts()) {
+            System.out.println(
+                    String.join(
+                            RequestLog.SEPARATOR,
+                            RequestLog.REPORT,
+                            kind,
+                            call,
+                            text.replace('\n', ' ')));
         }
     }
 

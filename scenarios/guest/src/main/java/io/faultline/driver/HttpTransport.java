@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -76,10 +77,10 @@ final class HttpTransport implements Transport {
     }
 
     @Override
-    public List<String> send(String server, DriverArguments request, Map<String, String> values)
+    public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         if (setup.isEmpty()) {
-            return read(attempt(server, request, values), request);
+            return answer(attempt(server, request, values), request);
         }
         SessionSetup.Sender sender = step -> read(attempt(server, step, Map.of()), step).getFirst();
         int completions = setup.runAfter(0, sender);
@@ -88,7 +89,32 @@ final class HttpTransport implements Transport {
             setup.runAfter(completions, sender);
             reply = attempt(server, request, values);
         }
-        return read(reply, request);
+        return answer(reply, request);
+    }
+
+    private Answer answer(Reply reply, DriverArguments request) throws RequestException {
+        var documents = read(reply, request);
+        return new Answer(
+                reply.what + " got status " + reply.response.statusCode(),
+                request.optional("save.id").filter(SavedValues.LOCATION::equals).isPresent()
+                        ? location(reply)
+                        : documents);
+    }
+
+    /// The last segment of the path in the header `Location`.
+    private static List<String> location(Reply reply) {
+        try {
+            return reply
+                    .response
+                    .headers()
+                    .firstValue("Location")
+                    .map(it -> URI.create(it).getPath())
+                    .stream()
+                    .flatMap(path -> Stream.of(path.split("/")).reduce((_, last) -> last).stream())
+                    .toList();
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        }
     }
 
     /// @param what the method and target of its request

@@ -47,12 +47,12 @@ final class KafkaTransport implements Transport {
     }
 
     @Override
-    public List<String> send(String server, DriverArguments request, Map<String, String> values)
+    public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         var topic = request.text("topic");
         try {
             if (!request.text("operation").equals("write")) {
-                return consume(topic);
+                return new Answer(server, consume(topic));
             }
             var value =
                     request.optional("json")
@@ -74,7 +74,7 @@ final class KafkaTransport implements Transport {
                                             Placeholders.fill(text, values)
                                                     .getBytes(StandardCharsets.UTF_8)));
             producer().send(record).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return List.of();
+            return new Answer(server, List.of());
         } catch (TimeoutException _) {
             throw timedOut(topic);
         } catch (KafkaException | ExecutionException e) {

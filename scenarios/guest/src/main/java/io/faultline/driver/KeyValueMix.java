@@ -54,7 +54,8 @@ final class KeyValueMix implements OperationMix {
 
     private void read(ClientSession session, String key)
             throws RequestException, InterruptedException {
-        session.call("read " + key, read, Map.of(KEY, key), response -> read.ids(response, ids));
+        session.call(
+                "read " + key, read, Map.of(KEY, key), response -> read.ids(response, ids::own));
     }
 
     @Override

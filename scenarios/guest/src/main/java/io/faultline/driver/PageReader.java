@@ -46,7 +46,8 @@ record PageReader(ServiceOperation operation, String parameter) {
                     .send(
                             server,
                             number == 0 ? numbered : numbered.with("mayBeMissing", "true"),
-                            values);
+                            values)
+                    .documents();
         } catch (RequestException e) {
             if (number == 0 && e.reason() == RequestException.Cause.REJECTED) {
                 return List.of();

@@ -1,5 +1,8 @@
 package io.faultline.driver;
 
+import com.jayway.jsonpath.JsonPath;
+import com.jayway.jsonpath.JsonPathException;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +13,9 @@ import java.util.regex.Pattern;
 
 /// The values that a client's set-up requests have saved from their responses, such as a token.
 public final class SavedValues {
+    /// In place of a JSONPath, it takes the id of a write from the header of that name.
+    public static final String LOCATION = "Location";
+
     private final Pattern references;
     private final Map<String, String> values = new ConcurrentHashMap<>(); // never iterated
 
@@ -38,5 +44,25 @@ public final class SavedValues {
                 .replaceAll(it ->
                         Matcher.quoteReplacement(
                                 encoding.apply(values.get(Placeholders.name(it)))));
+    }
+
+    /// The first value that a JSONPath selects in a body; `$` selects plain text too.
+    static String select(String body, String name, String path) throws RequestException {
+        Object value;
+        try {
+            value =
+                    path.equals("$") && !body.startsWith("\"")
+                            ? body.strip()
+                            : JsonPath.parse(body).read(path);
+        } catch (JsonPathException | IllegalArgumentException _) {
+            value = null;
+        }
+        return ServiceOperation.flatten(value)
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElseThrow(() ->
+                        RequestException.rejected(
+                                "cannot save %s, because %s selects nothing in %s"
+                                        .formatted(name, path, RequestException.quote(body))));
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// One operation of a service: its request, and where the result is in its response.
@@ -39,11 +40,23 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
         return request.optional("select").isPresent();
     }
 
+    /// Whether each of its attempts is one request that adds an id. Kafka's producer retries
+    /// unseen.
+    boolean reportsAttempts() {
+        return List.of("write", "append").contains(name()) && request.optional("topic").isEmpty();
+    }
+
     List<String> send(String server, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        return exchange(server, values).documents();
+    }
+
+    Transport.Answer exchange(String server, Map<String, String> values)
             throws RequestException, InterruptedException {
         var parameter = request.optional("pageParameter");
         return parameter.isPresent()
-                ? new PageReader(this, parameter.get()).read(server, values)
+                ? new Transport.Answer(
+                        server, new PageReader(this, parameter.get()).read(server, values))
                 : transport.send(server, request, values);
     }
 
@@ -96,9 +109,11 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
 
     /// A client's ids in a response, separated by spaces.
     ///
+    /// @param filter picks them from all values
     /// @throws RequestException if it has none, and is unlike the responses during the warm-up
-    String ids(List<String> response, UniqueIds ids) throws RequestException {
-        var own = ids.own(values(response));
+    String ids(List<String> response, Function<List<String>, String> filter)
+            throws RequestException {
+        var own = filter.apply(values(response));
         if (own.isEmpty()
                 && request.optional("path").isPresent()
                 && !response.stream().allMatch(shape::fits)) {

@@ -1,8 +1,5 @@
 package io.faultline.driver;
 
-import com.jayway.jsonpath.JsonPath;
-import com.jayway.jsonpath.JsonPathException;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +63,7 @@ final class SessionSetup {
         try {
             var body = sender.send(step);
             for (var each : wanted.entrySet()) {
-                saved.put(each.getKey(), select(body, each.getKey(), each.getValue()));
+                saved.put(each.getKey(), SavedValues.select(body, each.getKey(), each.getValue()));
             }
             succeeded.add(step);
         } catch (RequestException e) {
@@ -76,24 +73,5 @@ final class SessionSetup {
                 throw new RequestException(e.reason(), "setup: " + e.getMessage(), true);
             }
         }
-    }
-
-    private static String select(String body, String name, String path) throws RequestException {
-        Object value;
-        try {
-            value =
-                    path.equals("$") && !body.startsWith("\"")
-                            ? body.strip()
-                            : JsonPath.parse(body).read(path);
-        } catch (JsonPathException | IllegalArgumentException _) {
-            value = null;
-        }
-        return ServiceOperation.flatten(value)
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElseThrow(() ->
-                        RequestException.rejected(
-                                "cannot save %s, because %s selects nothing in %s"
-                                        .formatted(name, path, RequestException.quote(body))));
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.driver;
 
 import static io.faultline.driver.Placeholders.ID;
+import static io.faultline.driver.Placeholders.KEY;
 
 import io.faultline.driver.ClientSession.Decoder;
 import io.faultline.model.script.Action;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Writes unique ids, optionally reads each back, and finally lists them on every server.
 final class SetMix implements OperationMix {
@@ -18,6 +20,10 @@ final class SetMix implements OperationMix {
     private final ServiceOperation list;
     private final Optional<ServiceOperation> read;
     private final Optional<ServiceOperation> copy;
+
+    /// Present if the service assigns the ids.
+    private final Optional<ServiceIds> assigned;
+
     private Map<String, String> first = Map.of();
 
     /// Whether the response to a look-up contained the id during the warm-up.
@@ -29,6 +35,7 @@ final class SetMix implements OperationMix {
         list = endpoints.get("list");
         read = Optional.ofNullable(endpoints.get("read"));
         copy = Optional.ofNullable(endpoints.get("copy"));
+        assigned = write.request().optional("save.id").map(ServiceIds::new);
     }
 
     @Override
@@ -40,9 +47,30 @@ final class SetMix implements OperationMix {
         if (copy.isPresent()) {
             copy.get().requireVisible(first.get(ID), first);
         }
-        if (read.isPresent()) {
+        if (assigned.isPresent()) {
+            prepare(assigned.get());
+        } else if (read.isPresent()) {
             prepare(read.get());
         }
+    }
+
+    private void prepare(ServiceIds service) throws RequestException, InterruptedException {
+        if (read.isPresent()) {
+            read.get().requireVisible(first.get(ID), first);
+        }
+        var earlier = new ArrayList<String>();
+        for (var place : Stream.concat(Stream.of(list), copy.stream()).toList()) {
+            for (var server : place.servers()) {
+                earlier.addAll(place.values(place.send(server, Map.of())));
+            }
+        }
+        earlier.removeIf(first.get(ID)::equals);
+        service.exclude(earlier);
+    }
+
+    /// The client's ids in a response, separated by spaces.
+    private String own(ServiceOperation endpoint, List<String> response) throws RequestException {
+        return endpoint.ids(response, assigned.isPresent() ? assigned.get().filter() : ids::own);
     }
 
     private void prepare(ServiceOperation lookup) throws RequestException, InterruptedException {
@@ -71,9 +99,10 @@ final class SetMix implements OperationMix {
             throws RequestException {
         var lookup = read.orElseThrow();
         var id = values.get(ID);
-        if (lookup.hasSelector()) {
-            return List.of(lookup.ids(response, ids).split(" ")).contains(id);
+        if (lookup.hasSelector() || assigned.isPresent()) {
+            return List.of(own(lookup, response).split(" ")).contains(id);
         }
+
         var found = ids.in(response);
         if (found.isEmpty()
                 && response.stream()
@@ -89,9 +118,16 @@ final class SetMix implements OperationMix {
     private Map<String, String> add(ClientSession session)
             throws RequestException, InterruptedException {
         var values = ids.next(ids.anyKey());
-        session.call(
-                "add " + ids.client() + " " + values.get(ID), write, values, Decoder.NO_RESULT);
-        return values;
+        var what = "add " + ids.client() + " " + values.get(ID);
+        if (assigned.isEmpty()) {
+            session.call(what, write, values, Decoder.NO_RESULT);
+            return values;
+        }
+        return Map.of(
+                KEY,
+                values.get(KEY),
+                ID,
+                session.call(what, write, values, assigned.get()::assigned));
     }
 
     @Override
@@ -131,7 +167,7 @@ final class SetMix implements OperationMix {
                                         endpoint,
                                         List.of(server),
                                         Map.of(),
-                                        response -> endpoint.ids(response, ids)))
+                                        response -> own(endpoint, response)))
                 .toList();
     }
 }

@@ -50,7 +50,7 @@ final class SqlTransport implements Transport {
     }
 
     @Override
-    public List<String> send(String server, DriverArguments request, Map<String, String> values)
+    public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException {
         var query = Placeholders.fill(request.text("query"), values);
         var what = "%s on %s".formatted(RequestException.quote(query), server);
@@ -65,7 +65,7 @@ final class SqlTransport implements Transport {
             harmless = ROLLBACKS;
             connection.commit();
             pool.add(connection);
-            return rows;
+            return new Answer(what + " was committed", rows);
         } catch (SQLException e) {
             close(connection);
             throw new RequestException(

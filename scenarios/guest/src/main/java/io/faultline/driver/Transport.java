@@ -12,11 +12,16 @@ interface Transport {
     /// How often a failed request may be sent again.
     int retries();
 
+    /// A successful response.
+    ///
+    /// @param account the request and its status, for people
+    /// @param documents the body of the response, all records of a topic, or the first column of
+    ///   all rows; empty if nothing was found
+    record Answer(String account, List<String> documents) {}
+
     /// Sends a request once.
     ///
     /// @param values of the placeholders
-    /// @return the body of the response, all records of a topic, or the first column of all rows;
-    ///   empty if nothing was found
-    List<String> send(String server, DriverArguments request, Map<String, String> values)
+    Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException;
 }

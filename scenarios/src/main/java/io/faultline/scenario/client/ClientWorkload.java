@@ -7,6 +7,8 @@ import static io.faultline.driver.Placeholders.KEY;
 import static io.faultline.driver.Placeholders.OPERATIONS;
 import static io.faultline.driver.Placeholders.TO;
 
+import io.faultline.driver.SavedValues;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,10 @@ enum ClientWorkload {
     void check(Map<String, RequestTemplate> operations, int keys) {
         operations.forEach((name, request) -> {
             checkSettings(name, request);
+            checkSaved(
+                    name,
+                    request,
+                    operations.containsKey("write") && operations.get("write").savesId());
             checkPlaceholders(name, request, keys);
         });
     }
@@ -84,9 +90,7 @@ enum ClientWorkload {
                     "%s must use post, put or patch, because a GET may be repeated at any time"
                             .formatted(name));
         }
-        if (!request.save().isEmpty()) {
-            throw misplaced("save", name, "move it to a request in 'setup'");
-        }
+
         if (request.pageParameter().isPresent() && !name.equals("list") && !name.equals("copy")) {
             throw misplaced("pageParameter", name, "remove it");
         }
@@ -95,6 +99,29 @@ enum ClientWorkload {
         }
         if (request.values().isPresent() && !WITH_VALUES.contains(name)) {
             throw misplaced("values", name, WITH_IDS.contains(name) ? "use 'ids'" : "remove it");
+        }
+    }
+
+    private void checkSaved(String name, RequestTemplate request, boolean areIdsAssigned) {
+        if (request.save().isEmpty()) {
+            if (areIdsAssigned && request.isHttp() && request.ids().isEmpty()) {
+                throw new IllegalArgumentException(
+                        "%s needs 'ids', as in ids: \"$[*].id\", because the ids that the service assigns have no recognisable form"
+                                .formatted(name));
+            }
+        } else if (this != SET || !name.equals("write") || request.topic().isPresent()) {
+            throw misplaced(
+                    "save",
+                    name,
+                    "move it to a request in 'setup'; only the write of a client with a list can"
+                            + " save its id, and not to a topic");
+        } else if (!request.save().keySet().equals(Set.of(ID))) {
+            throw new IllegalArgumentException(
+                    "write can save only the id that the service assigns, as in save: { id: $.id }; got %s"
+                            .formatted(request.save().keySet()));
+        } else if (!request.isHttp() && request.save().containsValue(SavedValues.LOCATION)) {
+            throw new IllegalArgumentException(
+                    "a query has no Location header; save the first column with save: { id: $ }");
         }
     }
 
@@ -123,7 +150,10 @@ enum ClientWorkload {
         boolean sendsIdAlone =
                 request.topic().isPresent() && request.json().isEmpty() && request.body().isEmpty();
         for (var placeholder : known) {
-            if (!used.contains(placeholder) && !sendsIdAlone && isNeeded(placeholder, keys)) {
+            if (!used.contains(placeholder)
+                    && !sendsIdAlone
+                    && !request.savesId()
+                    && isNeeded(placeholder, keys)) {
                 throw new IllegalArgumentException(
                         "%s must contain $%s in its %s%s"
                                 .formatted(

@@ -47,6 +47,7 @@ public record Clients(
                     "only the first %s clients can have 'id: digits'"
                             .formatted(IdFormat.MOST_CLIENTS));
         }
+        checkAssignedIds(clients);
         for (var name : clients.keySet()) {
             if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > LONGEST_NAME) {
                 throw new IllegalArgumentException(
@@ -54,6 +55,20 @@ public record Clients(
                                 .formatted(LONGEST_NAME, name));
             }
         }
+    }
+
+    /// The items of one client would be taken for duplicates of the other.
+    private static void checkAssignedIds(Map<String, DeclaredClient> clients) {
+        clients.forEach((name, client) ->
+                clients.forEach((otherName, other) -> {
+                    if (!name.equals(otherName)
+                            && client.write().filter(RequestTemplate::savesId).isPresent()
+                            && client.sharesListWith(other)) {
+                        throw new IllegalArgumentException(
+                                "%s saves the ids that the service assigns, so it cannot tell its items from those of %s; use one client with a higher concurrency"
+                                        .formatted(name, otherName));
+                    }
+                }));
     }
 
     public Set<String> names() {

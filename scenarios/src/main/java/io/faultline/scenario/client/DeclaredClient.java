@@ -6,10 +6,12 @@ import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.format.Literal;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A client. Its operations decide its workload: see [ClientWorkload].
@@ -144,6 +146,19 @@ public record DeclaredClient(
     /// The requests that it has, by their keys.
     public Map<String, RequestTemplate> operations() {
         return operations(write, append, read, list, copy, transfer, balances, transaction);
+    }
+
+    /// Whether both write to the same route or list the same items.
+    boolean sharesListWith(DeclaredClient other) {
+        return !Collections.disjoint(hosts(), other.hosts())
+                && (isSameTarget(write, other.write) || isSameTarget(list, other.list));
+    }
+
+    private static boolean isSameTarget(
+            Optional<RequestTemplate> one, Optional<RequestTemplate> other) {
+        Function<RequestTemplate, List<?>> target =
+                it -> List.of(it.target(), it.topic(), it.query());
+        return one.map(target).equals(other.map(target));
     }
 
     /// The hosts to which it connects.

@@ -48,7 +48,8 @@ public record RequestTemplate(
                 Optional<String> pageParameter,
         @Setting(
                         "for setup: the JSONPath of each value to save from the response, by the"
-                                + " name under which later requests use it")
+                            + " name under which later requests use it; for write: only id, if the"
+                            + " service assigns it, as a JSONPath or Location")
                 Map<String, String> save) {
 
     public RequestTemplate {
@@ -115,6 +116,11 @@ public record RequestTemplate(
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("headers cannot be sent: " + e.getMessage(), e);
         }
+    }
+
+    /// Whether it is a write whose id the service assigns.
+    boolean savesId() {
+        return save.containsKey(Placeholders.ID);
     }
 
     /// Whether it is neither for a topic nor for a database.

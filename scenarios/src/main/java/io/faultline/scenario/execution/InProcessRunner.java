@@ -10,6 +10,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
+import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.UnsupportedInSimulation;
@@ -103,6 +104,7 @@ public final class InProcessRunner implements Runner {
                 output.flatMap(OutputLimit::exceeded),
                 ready.world.truth().partings(),
                 HostDisks.of(ready.world).losses(),
+                RequestLog.of(ready.world).requests(),
                 hangs.finish(ended.outcome()));
     }
 

@@ -5,6 +5,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Parting;
+import io.faultline.model.history.Requests;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.program.HangDumps;
 
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 /// @param flood who exceeded the output limit, if that ended it
 /// @param partings how the network was cut
 /// @param diskLosses what each power failure discarded from the disk of a program, in order
+/// @param requests the requests behind the calls of declared clients
 /// @param dumps the thread dumps of programs that may hang
 public record SimulationOutput(
         Trace trace,
@@ -44,6 +46,7 @@ public record SimulationOutput(
         Optional<String> flood,
         List<Parting> partings,
         List<DiskLoss> diskLosses,
+        Requests requests,
         HangDumps dumps) {
 
     /// Memory was full.
@@ -68,6 +71,7 @@ public record SimulationOutput(
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Requests.NONE,
                 HangDumps.NONE);
     }
 

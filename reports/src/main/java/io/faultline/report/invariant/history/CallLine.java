@@ -24,6 +24,9 @@ record CallLine(String style, String id, Content content) {
 
     record Response(String result) implements Content {}
 
+    /// The response to an `add` whose item has got its id from the service.
+    record Assignment(String id) implements Content {}
+
     record Refusal() implements Content {}
 
     /// The client has stopped waiting.
@@ -43,6 +46,7 @@ record CallLine(String style, String id, Content content) {
                     "\\bcall(?:\\s*+#?((?=[\\w.-]*\\d)[\\w.-]++)|\\s++([\\w.-]++)(?=:)|(?=:))\\s*+(:?)\\s*+");
 
     private static final Pattern RESPONSE = pattern("return(?:ed|s)?(?::\\s|:?$|\\s)(.*)");
+    private static final Pattern ASSIGNMENT = pattern("was assigned (\\S+)");
     private static final Pattern REFUSAL = pattern("(?:was )?refused(?:[.:,]?|[:,]?\\s.*)");
     private static final Pattern NO_ANSWER =
             pattern("(?:has no answer|no answer|timed out|timeout|failed|threw)\\b.*");
@@ -87,6 +91,10 @@ record CallLine(String style, String id, Content content) {
         var response = RESPONSE.matcher(text);
         if (response.matches()) {
             return new Response(response.group(1).strip());
+        }
+        var assignment = ASSIGNMENT.matcher(text);
+        if (assignment.matches()) {
+            return new Assignment(assignment.group(1));
         }
         if (REFUSAL.matcher(text).matches()) {
             return new Refusal();

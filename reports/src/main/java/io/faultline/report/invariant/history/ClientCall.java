@@ -35,6 +35,10 @@ public final class ClientCall {
         return call.client();
     }
 
+    String id() {
+        return call.id();
+    }
+
     public String object() {
         return call.object();
     }

@@ -5,6 +5,8 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.history.Called;
 import io.faultline.model.history.Operation;
 import io.faultline.model.history.Refused;
+import io.faultline.model.history.RequestAttempt;
+import io.faultline.model.history.Requests;
 import io.faultline.model.history.Returned;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
@@ -14,6 +16,7 @@ import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,7 +49,19 @@ public final class ClientHistory {
     /// The trace index of each host's last crash; looked up, never iterated.
     private final Map<String, Integer> crashes = new HashMap<>();
 
-    private ClientHistory(Trace trace, Servers servers) {
+    private final Requests requests;
+
+    /// The attempts by client and number of the call; looked up, never iterated.
+    private final Map<List<String>, List<RequestAttempt>> attempts;
+
+    /// The objects whose items get their ids from the service; looked up, never iterated.
+    private final Set<String> assigning = new HashSet<>();
+
+    private ClientHistory(Trace trace, Servers servers, Requests requests) {
+        this.requests = requests;
+        attempts =
+                requests.attempts().stream()
+                        .collect(Collectors.groupingBy(it -> List.of(it.client(), it.call())));
         this.trace = trace;
         entries = trace.size();
         var logs = read();
@@ -58,6 +74,7 @@ public final class ClientHistory {
             }
         }
         logs.forEach(log -> unread.addAll(log.unread()));
+        logs.forEach(log -> assigning.addAll(log.assigning()));
         histories = histories(logs, trace, unread);
         unread.sort(Comparator.comparingInt(UnreadLine::entry));
         refused = merge(logs, log -> log.calls(true));
@@ -69,13 +86,13 @@ public final class ClientHistory {
     }
 
     /// Reads the calls that a trace has so far.
-    public static ClientHistory of(Trace trace, Servers servers) {
-        return new ClientHistory(trace, servers);
+    public static ClientHistory of(Trace trace, Servers servers, Requests requests) {
+        return new ClientHistory(trace, servers, requests);
     }
 
     /// Reads a trace whose scenario is not known.
     public static ClientHistory of(Trace trace) {
-        return of(trace, Servers.UNDECLARED);
+        return of(trace, Servers.UNDECLARED, Requests.NONE);
     }
 
     private Collection<ClientLog> read() {
@@ -114,6 +131,39 @@ public final class ClientHistory {
     /// The servers that printed well-formed calls, which it does not contain.
     public List<String> ignoredServers() {
         return List.copyOf(ignored);
+    }
+
+    /// The requests behind the calls of declared clients.
+    public Requests requests() {
+        return requests;
+    }
+
+    /// The attempts of a declared client's write, in order; empty for any other call.
+    public List<RequestAttempt> attempts(ClientCall call) {
+        // A restarted client counts its calls from 1 again.
+        return attempts.getOrDefault(List.of(call.client(), call.id()), List.of()).stream()
+                .filter(it -> !time(call.begin()).isAfter(it.sent()))
+                .filter(it -> call.end().filter(end -> it.sent().isAfter(time(end))).isEmpty())
+                .toList();
+    }
+
+    /// The hosts of the attempts of a call that may have taken effect.
+    List<String> receivers(Call call) {
+        var reported =
+                calls.get(
+                        Collections.binarySearch(
+                                calls,
+                                new ClientCall(call, ClientCall.Status.OK, Optional.empty()),
+                                Comparator.comparingInt(ClientCall::begin)));
+        return attempts(reported).stream()
+                .filter(RequestAttempt::mayHaveEffect)
+                .map(RequestAttempt::host)
+                .toList();
+    }
+
+    /// Whether the service assigns the ids of the items of an object.
+    boolean assignsIds(String object) {
+        return assigning.contains(object);
     }
 
     SimTime time(int entry) {

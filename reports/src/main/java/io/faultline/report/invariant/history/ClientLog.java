@@ -6,6 +6,7 @@ import io.faultline.model.history.Operation;
 import io.faultline.model.history.Refused;
 import io.faultline.model.history.Returned;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.invariant.history.CallLine.Assignment;
 import io.faultline.report.invariant.history.CallLine.Invocation;
 import io.faultline.report.invariant.history.CallLine.NoAnswer;
 import io.faultline.report.invariant.history.CallLine.Refusal;
@@ -73,6 +74,7 @@ final class ClientLog {
     private final List<Call> releases = new ArrayList<>();
     private final Map<String, Waiting> waiting = new HashMap<>(); // order does not matter
     private final Set<String> styles = new HashSet<>(); // looked up, never iterated
+    private final Set<String> assigning = new HashSet<>(); // looked up, never iterated
     private int starts = 1;
     private boolean hasOnlyPrefixedLines = true;
 
@@ -117,7 +119,7 @@ final class ClientLog {
         }
         switch (line.content()) {
             case Invocation invocation -> invoke(entry, line.id(), invocation);
-            case Response _, Refusal _ -> respond(entry, line);
+            case Response _, Assignment _, Refusal _ -> respond(entry, line);
             case NoAnswer _ -> {
                 var open = waiting.get(line.id());
                 if (open != null) {
@@ -198,6 +200,13 @@ final class ClientLog {
             suspect(entry, line, AMBIGUOUS, "").isCertain = true;
         } else if (line.content() instanceof Response(var result)) {
             attempt.call = attempt.call.returning(entry.index(), result);
+        } else if (line.content() instanceof Assignment(var id)) {
+            if (attempt.call.is(Operation.ADD)) {
+                attempt.call = attempt.call.with(List.of(id)).returning(entry.index(), "");
+                assigning.add(attempt.call.object());
+            } else {
+                suspect(entry, line, NO_RESPONSE, "").isCertain = true;
+            }
         } else {
             attempt.isRefused = true;
         }
@@ -257,6 +266,11 @@ final class ClientLog {
                 Stream.of(exits, failures.getOrDefault(call.id(), Collections.emptyNavigableSet()))
                         .flatMap(entries -> Stream.ofNullable(entries.higher(call.begin())))
                         .min(Comparator.naturalOrder()));
+    }
+
+    /// The objects whose items have got their ids from the service.
+    Set<String> assigning() {
+        return assigning;
     }
 
     /// One open release, of no lock in particular, for each time that the client ended.

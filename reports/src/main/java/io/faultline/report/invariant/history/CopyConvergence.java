@@ -124,9 +124,15 @@ final class CopyConvergence {
         return earlier;
     }
 
-    private static Optional<Anomaly> difference(
+    private Optional<Anomaly> difference(
             Call last, Call other, Map<String, Call> writes, Set<String> compared) {
-        var expected = other.items().stream().filter(writes::containsKey).distinct().toList();
+        // The id that the service gave to a write without a response is unknown.
+        boolean areAllWritten = log.assignsIds(last.object());
+        var expected =
+                other.items().stream()
+                        .filter(it -> areAllWritten || writes.containsKey(it))
+                        .distinct()
+                        .toList();
         compared.addAll(expected);
         var found = Set.copyOf(last.items());
         var missing = expected.stream().filter(item -> !found.contains(item)).toList();
@@ -135,7 +141,10 @@ final class CopyConvergence {
                 .map(first ->
                         Anomaly.of(
                                 last,
-                                List.of(other, writes.get(first)),
+                                Stream.concat(
+                                                Stream.of(other),
+                                                Stream.ofNullable(writes.get(first)))
+                                        .toList(),
                                 "%s is missing %s that %s has: '%s'%s"
                                         .formatted(
                                                 place(last),

@@ -47,7 +47,7 @@ final class Delivery {
     }
 
     private Outcome losses(String excluded) {
-        var anomalies = new ArrayList<Anomaly>();
+        var anomalies = new ArrayList<>(AssignedIds.reused(log));
         var written =
                 collections.stream().filter(it -> !it.answered(Operation.ADD).isEmpty()).toList();
         var unread = new ArrayList<History>();
@@ -105,7 +105,7 @@ final class Delivery {
     }
 
     private Outcome duplicates() {
-        var anomalies = new ArrayList<Anomaly>();
+        var anomalies = new ArrayList<>(AssignedIds.surplus(log));
         long reads = 0;
         for (var history : collections) {
             var reported = new HashSet<String>();
@@ -135,7 +135,7 @@ final class Delivery {
                                         Optional.of(
                                                 "no read returned an item that a client had"
                                                         + " written, so nothing was checked"))
-                        : log.gap(),
+                        : log.gap().or(() -> AssignedIds.doubt(log)),
                 "no write was duplicated (%s)".formatted(Quantity.count(reads, "read")));
     }
 

@@ -17,7 +17,8 @@ public final class Durability {
 
     /// Checks all sets and queues of a run.
     public static Outcome check(ClientHistory log) {
-        var anomalies = new ArrayList<Anomaly>();
+        var anomalies = new ArrayList<>(AssignedIds.reused(log));
+        anomalies.addAll(AssignedIds.surplus(log));
         var written = new ArrayList<History>();
         var unread = new ArrayList<History>();
         int reads = 0;
@@ -42,7 +43,8 @@ public final class Durability {
                                         ? Optional.of(
                                                 "no client reported an acknowledged 'add', so"
                                                         + " nothing was checked")
-                                        : coverage.gap());
+                                        : coverage.gap())
+                        .or(() -> AssignedIds.doubt(log));
         var held =
                 "no acknowledged write was lost or duplicated (%s%s)"
                         .formatted(Quantity.count(reads, "read"), coverage.note());

@@ -3,6 +3,7 @@ package io.faultline.report.invariant.history;
 import io.faultline.model.Kind;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -35,6 +36,14 @@ public enum HistoryCheck {
 
     /// Checks all calls of a run.
     public Outcome check(ClientHistory history) {
+        if ((this == LINEARIZABLE || this == ORDER_PER_KEY)
+                && history.histories().stream().anyMatch(it -> history.assignsIds(it.object()))) {
+            return new Outcome(
+                    List.of(),
+                    false,
+                    "this check needs ids that the client chooses; store and list $id, instead of"
+                            + " saving the id of the service");
+        }
         return checker.apply(history);
     }
 }

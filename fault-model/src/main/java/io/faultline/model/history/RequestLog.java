@@ -1,0 +1,76 @@
+package io.faultline.model.history;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.PartContext;
+import io.faultline.model.history.RequestAttempt.Ending;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Collects the requests behind the calls of declared clients. They are recorded beside the trace,
+/// so they have no influence on the fingerprint.
+///
+/// A client reports on its standard output, in lines that are no observations. Each consists of
+/// [#REPORT], the kind of report, the number of the call and a text, separated by [#SEPARATOR]. The
+/// constants are inlined, so a client does not need this class.
+public final class RequestLog {
+
+    public static final String SEPARATOR = "\u001F";
+    public static final String REPORT = SEPARATOR + "faultline";
+
+    /// An attempt begins; the text is its host.
+    public static final String SENT = "sent";
+
+    /// The attempt has ended without an effect.
+    public static final String REFUSED = "refused";
+
+    /// The attempt has ended in any other way.
+    public static final String ENDED = "ended";
+
+    private static final int FIELDS = 4;
+
+    private final List<RequestAttempt> attempts = new ArrayList<>();
+
+    /// The position of the pending attempt, by client and call; looked up, never iterated.
+    private final Map<List<String>, Integer> pending = new HashMap<>();
+
+    private RequestLog() {}
+
+    public static RequestLog of(PartContext world) {
+        return world.shared(RequestLog.class, RequestLog::new);
+    }
+
+    /// Takes a line of a program if it is a report.
+    public boolean take(String client, String line) {
+        if (!line.startsWith(REPORT)) {
+            return false;
+        }
+        var fields = line.substring(SEPARATOR.length()).split(SEPARATOR, FIELDS);
+        return fields.length == FIELDS && take(client, fields[1], fields[2], fields[3]);
+    }
+
+    private boolean take(String client, String kind, String call, String text) {
+        var now = new SimTime(Kronos.currentTime());
+        if (kind.equals(SENT)) {
+            pending.put(List.of(client, call), attempts.size());
+            attempts.add(new RequestAttempt(client, call, text, now, Optional.empty()));
+            return true;
+        }
+        var position = pending.remove(List.of(client, call));
+        if (position != null) {
+            var begun = attempts.get(position);
+            var ending = Optional.of(new Ending(now, kind.equals(REFUSED), text));
+            attempts.set(
+                    position, new RequestAttempt(client, call, begun.host(), begun.sent(), ending));
+        }
+        return position != null;
+    }
+
+    public Requests requests() {
+        return new Requests(attempts);
+    }
+}

@@ -1,0 +1,98 @@
+package io.faultline.driver;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The ids that a service assigns to a client's writes. They have no recognisable form, so every id
+/// that was not there at the end of the warm-up counts as the client's.
+final class ServiceIds {
+
+    /// Keeps the earlier ids for a restarted client.
+    private static final Path FILE = Path.of("earlier-ids");
+
+    /// An id must fit a path, a quoted SQL string and a call line.
+    private static final Pattern USABLE = Pattern.compile("[\\w.~:@=+-]+");
+
+    private static final Pattern SPACE = Pattern.compile("\\s");
+
+    private final String selector;
+    private volatile Optional<Set<String>> earlier = Optional.empty();
+
+    /// @param selector where the response to a write has the id
+    ServiceIds(String selector) {
+        this.selector = selector;
+    }
+
+    /// The id in the response to a write.
+    String assigned(List<String> response) throws RequestException {
+        var body = response.isEmpty() ? "" : response.getFirst();
+        boolean isInHeader = selector.equals(SavedValues.LOCATION);
+        if (isInHeader && body.isEmpty()) {
+            throw RequestException.unreadable(
+                    "cannot save id, because the response has no Location header with a path");
+        }
+        String id;
+        try {
+            id = isInHeader ? body : SavedValues.select(body, Placeholders.ID, selector);
+        } catch (RequestException e) {
+            throw RequestException.unreadable(e.getMessage());
+        }
+        if (!USABLE.matcher(id).matches()) {
+            throw RequestException.unreadable(
+                    "cannot save id, because %s selects %s; an id consists of letters, digits and any of _.~:@=+-"
+                            .formatted(selector, RequestException.quote(id)));
+        }
+        return id;
+    }
+
+    /// Sets the ids that do not count as the client's.
+    void exclude(Collection<String> ids) throws RequestException {
+        var words = ids.stream().map(ServiceIds::word).toList();
+        try {
+            Files.write(
+                    FILE,
+                    words,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.SYNC);
+            try (var directory = FileChannel.open(Path.of("."))) {
+                directory.force(true);
+            }
+        } catch (IOException e) {
+            throw new RequestException("the client cannot store the earlier ids: " + e);
+        }
+        earlier = Optional.of(Set.copyOf(words));
+    }
+
+    /// Keeps the client's ids among some values, separated by spaces.
+    Function<List<String>, String> filter() throws RequestException {
+        if (earlier.isEmpty()) {
+            try {
+                earlier = Optional.of(Set.copyOf(Files.readAllLines(FILE)));
+            } catch (IOException e) {
+                throw RequestException.unreadable(
+                        "the client has lost the ids that existed before its writes: " + e);
+            }
+        }
+        var excluded = earlier.get();
+        return values ->
+                values.stream()
+                        .map(ServiceIds::word)
+                        .filter(it -> !excluded.contains(it))
+                        .collect(Collectors.joining(" "));
+    }
+
+    private static String word(String value) {
+        return SPACE.matcher(value).replaceAll("_");
+    }
+}
