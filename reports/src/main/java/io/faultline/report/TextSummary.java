@@ -49,6 +49,9 @@ public record TextSummary(boolean colour) {
     private static final int MAX_FOUND = 3;
     private static final int MAX_IMPACT = 12;
 
+    /// The lines about requests and transactions, which like stack traces are beyond [#MAX_LINES].
+    private static final int MAX_REQUESTS = 12;
+
     /// Prints a summary.
     public void print(Result result, Appendable out) throws IOException {
         for (var line : lines(result)) {
@@ -78,15 +81,17 @@ public record TextSummary(boolean colour) {
                 .filter(note -> !isFallback(note))
                 .forEach(note -> below.add(line(note)));
         found(result, below);
-        var stacks = ThreadFailure.text(failures);
-        below.addAll(stacks);
+        var witness = new ArrayList<>(ThreadFailure.text(failures));
+        result.programs()
+                .ifPresent(run -> witness.addAll(run.requests(result.verdict(), MAX_REQUESTS)));
+        below.addAll(witness);
         int table = below.size();
         latencies(result, below);
         calls(result, below);
         int afterTable = below.size();
         facts(result, below);
-        judgements(result.verdict().byUrgency(), room - below.size() + stacks.size(), lines);
-        if (lines.size() + below.size() - stacks.size() > most) {
+        judgements(result.verdict().byUrgency(), room - below.size() + witness.size(), lines);
+        if (lines.size() + below.size() - witness.size() > most) {
             below.subList(table, afterTable).clear(); // the impact takes the place of the latencies
         }
         lines.addAll(below);

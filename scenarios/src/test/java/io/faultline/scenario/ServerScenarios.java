@@ -22,8 +22,13 @@ final class ServerScenarios {
     private ServerScenarios() {}
 
     static Sketch of(String service) {
+        return of(service, service + ".yaml");
+    }
+
+    /// Another scenario that needs a real server.
+    static Sketch of(String service, String file) {
         assumeServer(ServiceKind.valueOf(service.toUpperCase(Locale.ROOT)));
-        return Sketch.of(Source.of(DIRECTORY.resolve(service + ".yaml")));
+        return Sketch.of(Source.of(DIRECTORY.resolve(file)));
     }
 
     /// Another scenario of the services, whose PostgreSQL and Redis have a value for `substitute`.

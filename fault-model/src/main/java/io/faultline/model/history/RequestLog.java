@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Collects the requests behind the calls of declared clients. They are recorded beside the trace,
-/// so they have no influence on the fingerprint.
+/// Collects the requests behind the calls of declared clients, and the transactions of their
+/// databases. They are recorded beside the trace, so they have no influence on the fingerprint.
 ///
 /// A client reports on its standard output, in lines that are no observations. Each consists of
 /// [#REPORT], the kind of report, the number of the call and a text, separated by [#SEPARATOR]. The
@@ -33,10 +33,17 @@ public final class RequestLog {
 
     private static final int FIELDS = 4;
 
+    /// Later transactions are dropped, to bound the memory of a long run.
+    private static final int MOST_STATEMENTS = 100_000;
+
     private final List<RequestAttempt> attempts = new ArrayList<>();
 
     /// The position of the pending attempt, by client and call; looked up, never iterated.
     private final Map<List<String>, Integer> pending = new HashMap<>();
+
+    private final List<SqlTransaction> transactions = new ArrayList<>();
+    private int statements;
+    private boolean recordsTransactions;
 
     private RequestLog() {}
 
@@ -70,7 +77,23 @@ public final class RequestLog {
         return position != null;
     }
 
+    /// Has the databases report their transactions from now on.
+    public void recordTransactions() {
+        recordsTransactions = true;
+    }
+
+    public boolean recordsTransactions() {
+        return recordsTransactions && statements < MOST_STATEMENTS;
+    }
+
+    public void add(SqlTransaction transaction) {
+        if (recordsTransactions()) {
+            transactions.add(transaction);
+            statements += transaction.statements().size();
+        }
+    }
+
     public Requests requests() {
-        return new Requests(attempts);
+        return new Requests(attempts, transactions);
     }
 }

@@ -5,11 +5,13 @@ import java.util.List;
 /// What a [RequestLog] holds at the end of a run.
 ///
 /// @param attempts in the order in which they were sent
-public record Requests(List<RequestAttempt> attempts) {
+/// @param transactions in the order in which they ended
+public record Requests(List<RequestAttempt> attempts, List<SqlTransaction> transactions) {
 
-    public static final Requests NONE = new Requests(List.of());
+    public static final Requests NONE = new Requests(List.of(), List.of());
 
     public Requests {
         attempts = List.copyOf(attempts);
+        transactions = List.copyOf(transactions);
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime;
 
 import io.faultline.jdk.Sockets;
+import io.faultline.model.history.RequestLog;
 
 import java.util.function.Consumer;
 
@@ -9,7 +10,9 @@ public interface SocketFilter extends Sockets {
     @FunctionalInterface
     interface Factory {
         /// @param later runs its argument in a later event of the host
-        SocketFilter open(Sockets network, boolean isFirstStart, Consumer<Runnable> later);
+        /// @param log takes the transactions of a database
+        SocketFilter open(
+                Sockets network, boolean isFirstStart, Consumer<Runnable> later, RequestLog log);
     }
 
     /// No thread of the program can run until a message arrives or a timer expires.

@@ -4,6 +4,7 @@ import io.faultline.jdk.Sockets;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.World;
+import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.ResolverFiles;
@@ -25,6 +26,7 @@ class SupervisedProcess extends HostedProcess {
 
     private final NativeSpec spec;
     private final HostDisks disks;
+    private final RequestLog requests;
     private final Path root;
 
     /// The real directory of `/dev/shm`, which is empty at each start.
@@ -48,6 +50,7 @@ class SupervisedProcess extends HostedProcess {
                         spec.restartAfter()));
         this.spec = spec;
         disks = HostDisks.of(world);
+        requests = RequestLog.of(world);
         root = Path.of(FileTree.canonical(spec.folder().toString()));
         memory = root.resolveSibling("." + root.getFileName()).resolve("shm");
         spec.startDate().ifPresent(startDate()::set);
@@ -68,7 +71,8 @@ class SupervisedProcess extends HostedProcess {
                                 it.open(
                                         network(),
                                         start == 1,
-                                        action -> platform.after(0, action)));
+                                        action -> platform.after(0, action),
+                                        requests));
         var defaults = new HashMap<>(ResolverFiles.generate(network(), root));
         defaults.putAll(spec.launch().defaults());
         supervisor =

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /// @param operations the client operations that contradict each other, or that wrote a value
 /// @param concurrentFaults the faults that were closest to these operations
 /// @param values the lost, duplicated or stale values
+/// @param requests the attempts of the writes of these values, and the transactions that mention
+///   them
 /// @param mentions the log lines of all hosts that contain one of the values
 /// @param losses the faults during the missing writes, and the crashes that followed them
 /// @param replicas how many of the missing writes each server has
@@ -40,6 +42,7 @@ public record Evidence(
         List<Operation> operations,
         List<Fault> concurrentFaults,
         List<String> values,
+        Optional<Lines> requests,
         Lines mentions,
         Lines losses,
         Optional<Lines> replicas,
@@ -93,6 +96,7 @@ public record Evidence(
     /// The lists that are not empty, in reading order.
     List<Section> sections() {
         return List.of(
+                        new Section(WriteTrail.TITLE, requests.orElse(Lines.NONE)),
                         new Section("Last read of each server", replicas.orElse(Lines.NONE)),
                         new Section("Faults during and after the missing writes", losses),
                         new Section("Discarded by crashes", discarded.orElse(Lines.NONE)),

@@ -164,6 +164,7 @@ final class EvidenceSearch {
                 calls.stream().map(this::operation).toList(),
                 concurrentFaults(),
                 mentions.values().stream().map(Excerpts::line).toList(),
+                anomaly.flatMap(it -> WriteTrail.of(it, run)),
                 mentioned.lines(),
                 anomaly.map(it -> LostWrites.faults(missing, it, suspect, run)).orElse(Lines.NONE),
                 replicas.lines(),

@@ -7,11 +7,14 @@ import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.impact.ImpactTable;
+import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -54,6 +57,20 @@ public final class ProgramRun {
     /// The evidence for the violations of a verdict, the earliest first.
     public List<Evidence> evidence(Verdict verdict) {
         return EvidenceSearch.in(this, verdict);
+    }
+
+    /// The requests and transactions behind the earliest anomaly, formatted for a terminal; empty
+    /// if there are none.
+    ///
+    /// @param limit the maximum number of them
+    public List<String> requests(Verdict verdict, int limit) {
+        return verdict.judgements().stream()
+                .filter(it -> it.answer() == Answer.VIOLATED)
+                .flatMap(it -> it.anomaly().stream())
+                .min(Comparator.comparingInt(Anomaly::entry))
+                .flatMap(it -> WriteTrail.of(it, this))
+                .map(it -> EvidenceText.section("  " + WriteTrail.TITLE, it, SimTime.ZERO, limit))
+                .orElse(List.of());
     }
 
     /// What the faults cost its clients; empty without faults or calls.

@@ -227,6 +227,9 @@ public final class InProcessRunner implements Runner {
             NameService.of(world).observeConnections();
             HostDisks.of(world).observeCalls();
         }
+        if (scenario.clients().isPresent()) {
+            RequestLog.of(world).recordTransactions();
+        }
         world.coordinator().prevent(alteration.prevented());
         clients.plan(asRun -> {
             plan(asRun, world, alteration, rerolls);

@@ -8,12 +8,13 @@ import io.faultline.model.runtime.SocketFilter;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Admits clients to one start of a native server.
 ///
 /// Programs start together with their services, so at the first start the port is open at once, as
 /// with socket activation, and connections wait until the server is first idle. Each connection
-/// then passes through a [Login].
+/// then passes through a [Login], and may be tapped.
 final class ClientGate implements SocketFilter {
     private static final int SOL_SOCKET = 1;
     private static final int SO_REUSEADDR = 2;
@@ -22,6 +23,7 @@ final class ClientGate implements SocketFilter {
     private final Sockets network;
     private final int port;
     private final Supplier<Login> logins;
+    private final UnaryOperator<TcpCalls> tap;
     private final Provisioner provisioner;
 
     /// The listener that is open before the server has bound its own; else null.
@@ -35,10 +37,12 @@ final class ClientGate implements SocketFilter {
             int port,
             boolean isFirstStart,
             Supplier<Login> logins,
+            UnaryOperator<TcpCalls> tap,
             Consumer<Runnable> later) {
         this.network = network;
         this.port = port;
         this.logins = logins;
+        this.tap = tap;
         provisioner = new Provisioner(network, port, later);
         if (isFirstStart) {
             early = network.tcp();
@@ -83,7 +87,7 @@ final class ClientGate implements SocketFilter {
             var accepted = holding == this ? null : super.accept();
             return accepted == null || local().port() != port || provisioner.owns(accepted)
                     ? accepted
-                    : new LoginSocket(accepted, logins.get(), provisioner);
+                    : tap.apply(new LoginSocket(accepted, logins.get(), provisioner));
         }
     }
 

@@ -1,6 +1,9 @@
 package io.faultline.scenario.service;
 
 import io.faultline.jdk.Address;
+import io.faultline.jdk.Sockets;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
@@ -81,6 +84,11 @@ public abstract class NativeServer {
         return Login.UNCHANGED;
     }
 
+    /// Has a client's connection report its transactions, if Faultline can read the protocol.
+    TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
+        return socket;
+    }
+
     /// The default settings with the user's on top.
     public final Map<String, String> settings(
             Installation installation,
@@ -122,8 +130,17 @@ public abstract class NativeServer {
                 stopSignal(),
                 template,
                 files(settings),
-                Optional.of((network, isFirstStart, later) ->
-                        new ClientGate(network, port, isFirstStart, () -> login(settings), later)));
+                Optional.of((network, isFirstStart, later, log) ->
+                        new ClientGate(
+                                network,
+                                port,
+                                isFirstStart,
+                                () -> login(settings),
+                                socket ->
+                                        log.recordsTransactions()
+                                                ? tapped(socket, network, log)
+                                                : socket,
+                                later)));
     }
 
     private static NativeCommand shell(

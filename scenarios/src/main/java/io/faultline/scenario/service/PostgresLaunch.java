@@ -1,11 +1,16 @@
 package io.faultline.scenario.service;
 
+import io.faultline.jdk.Address;
+import io.faultline.jdk.Sockets;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// PostgreSQL.
@@ -105,5 +110,19 @@ final class PostgresLaunch extends NativeServer {
     @Override
     Login login(Map<String, String> settings) {
         return new PostgresLogin();
+    }
+
+    @Override
+    TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
+        return new PostgresTap(
+                socket,
+                new PostgresSession(
+                        name(network, network.address()),
+                        name(network, socket.remote().host()),
+                        log::add));
+    }
+
+    private static String name(Sockets network, int address) {
+        return Objects.requireNonNullElse(network.name(address), Address.text(address));
     }
 }

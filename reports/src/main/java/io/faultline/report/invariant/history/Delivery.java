@@ -112,7 +112,8 @@ final class Delivery {
             new Inventory(history)
                     .duplicates().stream()
                             .filter(duplicate -> reported.add(duplicate.item()))
-                            .forEach(duplicate -> anomalies.add(Durability.anomaly(duplicate)));
+                            .forEach(
+                                    duplicate -> anomalies.add(Durability.anomaly(duplicate, log)));
             var written =
                     history.all(Operation.ADD).stream().map(Call::item).collect(Collectors.toSet());
             var answers =

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /// Checks that sets and queues keep each acknowledged item until it is removed, and store no item
 /// more often than it was written. Unlike [Linearizability], it does not require atomic reads.
@@ -25,7 +26,7 @@ public final class Durability {
         for (var history : log.collections()) {
             var inventory = new Inventory(history);
             inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, log)));
-            inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate)));
+            inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate, log)));
             int count = inventory.reads().size();
             reads += count;
             if (history.firstAcknowledged(Operation.ADD) != Call.NEVER) {
@@ -68,12 +69,24 @@ public final class Durability {
                 .toList();
     }
 
-    static Anomaly anomaly(Inventory.Duplicate duplicate) {
+    static Anomaly anomaly(Inventory.Duplicate duplicate, ClientHistory log) {
         var read = duplicate.read();
-        return Anomaly.of(
-                read,
-                List.of(duplicate.write()),
-                place(read) + " has a duplicate: " + duplicate.describe());
+        var anomaly =
+                Anomaly.of(
+                        read,
+                        List.of(duplicate.write()),
+                        place(read) + " has a duplicate: " + duplicate.describe());
+        var receivers =
+                duplicate.writes() == 1 ? log.receivers(duplicate.write()) : List.<String>of();
+        // The server that answered the read may have had no part in the write.
+        return receivers.isEmpty()
+                ? anomaly
+                : new Anomaly(
+                        anomaly.entry(),
+                        duplicate.describe(receivers),
+                        anomaly.calls(),
+                        anomaly.values(),
+                        Set.copyOf(receivers));
     }
 
     static Anomaly anomaly(Loss loss, ClientHistory log) {

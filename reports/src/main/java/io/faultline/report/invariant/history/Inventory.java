@@ -32,6 +32,23 @@ final class Inventory {
                             Quantity.count(copies, "time"),
                             writes == 1 ? "once" : Quantity.count(writes, "time"));
         }
+
+        /// @param receivers the hosts of the attempts of its write that may have taken effect
+        String describe(List<String> receivers) {
+            var stored = "'%s' was stored %s".formatted(item, Quantity.count(copies, "time"));
+            if (receivers.size() == 1) {
+                return "%s from a single request to %s".formatted(stored, receivers.getFirst());
+            }
+            var hosts =
+                    receivers.stream().distinct().count() == 1
+                            ? receivers.subList(0, 1)
+                            : receivers;
+            return "%s: its request was sent %s, to %s, and the endpoint is not idempotent"
+                    .formatted(
+                            stored,
+                            Quantity.count(receivers.size(), "time"),
+                            String.join(", then ", hosts));
+        }
     }
 
     /// The calls on one item.

@@ -1,0 +1,43 @@
+package io.faultline.model.history;
+
+import io.faultline.kernel.SimTime;
+
+import java.util.List;
+
+/// A transaction as a database server has seen it.
+///
+/// @param host the server
+/// @param client the host that sent it
+/// @param end when the server answered its last statement, or the connection ended
+public record SqlTransaction(
+        String host, String client, List<Statement> statements, SimTime end, Ending ending) {
+
+    public SqlTransaction {
+        statements = List.copyOf(statements);
+    }
+
+    /// @param time when the server answered it, or the connection ended
+    /// @param parameters the values that were bound to it
+    /// @param returned the first row that it returned
+    /// @param result its command tag or error, for people; empty if the server gave none
+    public record Statement(
+            SimTime time,
+            String text,
+            List<String> parameters,
+            List<String> returned,
+            String result,
+            boolean isError) {
+
+        public Statement {
+            parameters = List.copyOf(parameters);
+            returned = List.copyOf(returned);
+        }
+    }
+
+    public enum Ending {
+        COMMITTED,
+        ROLLED_BACK,
+        /// The connection ended before the server reported either.
+        DISCONNECTED
+    }
+}

@@ -1,0 +1,163 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.RequestAttempt;
+import io.faultline.model.history.SqlTransaction;
+import io.faultline.model.history.SqlTransaction.Statement;
+import io.faultline.report.invariant.history.Anomaly;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Follows the writes of an anomaly through the system: each attempt of their requests, and the
+/// transactions that mention their ids.
+final class WriteTrail {
+
+    static final String TITLE = "Requests and transactions";
+
+    private static final int SHOWN = 40;
+
+    private final ProgramRun run;
+    private final List<String> ids;
+    private final List<ClientCall> writes;
+    private final List<Line> lines = new ArrayList<>();
+
+    private WriteTrail(Anomaly anomaly, ProgramRun run) {
+        this.run = run;
+        writes =
+                run.calls().stream()
+                        .filter(it ->
+                                anomaly.calls().contains(it.begin()) && it.written().isPresent())
+                        .toList();
+        ids =
+                Stream.concat(
+                                anomaly.values().stream(),
+                                writes.stream().flatMap(it -> it.written().stream()))
+                        .distinct()
+                        .toList();
+    }
+
+    /// In order of time; empty unless the clients are declared.
+    static Optional<Lines> of(Anomaly anomaly, ProgramRun run) {
+        var trail = new WriteTrail(anomaly, run);
+        trail.writes.forEach(trail::addSent);
+        run.history().requests().transactions().forEach(trail::add);
+        trail.writes.forEach(trail::addEnded);
+        var shown =
+                trail.lines.stream().sorted(Comparator.comparing(Line::time)).limit(SHOWN).toList();
+        return Optional.of(new Lines(shown, trail.lines.size() - shown.size()))
+                .filter(_ -> !shown.isEmpty());
+    }
+
+    private void addSent(ClientCall write) {
+        var attempts = run.history().attempts(write);
+        for (int i = 0; i < attempts.size(); i++) {
+            var attempt = attempts.get(i);
+            var text = "%s is sent to %s".formatted(name(write, attempts, i), attempt.host());
+            lines.add(new Line(write.begin(), attempt.sent(), write.client(), Excerpts.line(text)));
+        }
+    }
+
+    private void addEnded(ClientCall write) {
+        var attempts = run.history().attempts(write);
+        for (int i = 0; i < attempts.size(); i++) {
+            var name = name(write, attempts, i);
+            attempts.get(i)
+                    .ending()
+                    .ifPresent(ending ->
+                            add(
+                                    ending.time(),
+                                    write.client(),
+                                    Excerpts.line(name + ": " + ending.text())));
+        }
+    }
+
+    private static String name(ClientCall write, List<RequestAttempt> attempts, int index) {
+        var id = write.written().orElseThrow();
+        return attempts.size() == 1
+                ? "the write of " + id
+                : "attempt %s of %s".formatted(index + 1, id);
+    }
+
+    private void add(SqlTransaction transaction) {
+        if (transaction.statements().stream().noneMatch(this::mentionsId)) {
+            return;
+        }
+        var from = "from " + transaction.client() + ": ";
+
+        transaction.statements().stream()
+                .filter(it -> it.isError() || mentionsId(it))
+                .forEach(it -> add(it.time(), transaction.host(), from + describe(it)));
+        add(
+                transaction.end(),
+                transaction.host(),
+                from
+                        + switch (transaction.ending()) {
+                            case COMMITTED -> "committed";
+                            case ROLLED_BACK -> "rolled back";
+                            case DISCONNECTED ->
+                                    "the connection ended before the server confirmed a commit";
+                        });
+    }
+
+    private void add(SimTime time, String host, String text) {
+        lines.add(new Line(Trace.NO_CAUSE, time, host, text));
+    }
+
+    /// A short id, such as `17`, occurs by coincidence. It counts only as a whole value, in a
+    /// statement that returns it alone or that runs during its write.
+    private boolean mentionsId(Statement statement) {
+        return ids.stream()
+                .anyMatch(id ->
+                        Mentions.isDistinctive(id)
+                                ? Stream.of(
+                                                List.of(statement.text()),
+                                                statement.parameters(),
+                                                statement.returned())
+                                        .flatMap(List::stream)
+                                        .anyMatch(it -> Mentions.find(it, id, 0) >= 0)
+                                : statement.returned().equals(List.of(id))
+                                        || (statement.parameters().contains(id)
+                                                        || statement.returned().contains(id))
+                                                && isDuringWrite(id, statement.time()));
+    }
+
+    private boolean isDuringWrite(String id, SimTime time) {
+        return writes.stream()
+                .filter(it -> it.written().equals(Optional.of(id)))
+                .anyMatch(it -> !time.isBefore(run.time(it.begin())) && !time.isAfter(run.end(it)));
+    }
+
+    private String describe(Statement statement) {
+        return excerpt(String.join(" ", statement.text().strip().split("\\s+")))
+                + values(" with ", statement.parameters())
+                + (statement.isError() ? " → error: " : " → ")
+                + (statement.result().isEmpty() ? "no answer" : Excerpts.line(statement.result()))
+                + values(", returning ", statement.returned());
+    }
+
+    private String values(String introduction, List<String> values) {
+        return values.isEmpty()
+                ? ""
+                : introduction
+                        + excerpt(values.stream().collect(Collectors.joining(", ", "(", ")")));
+    }
+
+    private String excerpt(String text) {
+        return Excerpts.around(
+                text,
+                ids.stream()
+                        .mapToInt(id -> Mentions.find(text, id, 0))
+                        .filter(at -> at >= 0)
+                        .min()
+                        .orElse(0));
+    }
+}

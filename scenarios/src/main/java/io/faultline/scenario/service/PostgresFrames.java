@@ -1,0 +1,98 @@
+package io.faultline.scenario.service;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+
+/// Splits one direction of a connection into the messages of PostgreSQL's protocol.
+final class PostgresFrames {
+
+    /// Only so many bytes of a message's body are kept.
+    private static final int KEPT = 64 << 10;
+
+    private static final int PROTOCOL = 3;
+
+    @FunctionalInterface
+    interface Reader {
+        void read(char type, ByteBuffer body);
+    }
+
+    private final Reader reader;
+    private final Runnable negotiates;
+    private final ByteBuffer header = ByteBuffer.allocate(1 + Integer.BYTES);
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+
+    /// Whether the messages have no type yet, as those of a client up to its startup message.
+    private boolean isStarting;
+
+    private int missing;
+    private boolean skipsByte;
+
+    private PostgresFrames(Reader reader, Runnable negotiates, boolean isStarting) {
+        this.reader = reader;
+        this.negotiates = negotiates;
+        this.isStarting = isStarting;
+        reset();
+    }
+
+    /// @param negotiates run when the client asks for encryption
+    static PostgresFrames ofClient(Reader reader, Runnable negotiates) {
+        return new PostgresFrames(reader, negotiates, true);
+    }
+
+    static PostgresFrames ofServer(Reader reader) {
+        return new PostgresFrames(reader, () -> {}, false);
+    }
+
+    /// The next byte is the answer to a request for encryption.
+    void skipByte() {
+        skipsByte = true;
+    }
+
+    /// @throws IllegalArgumentException if the bytes are encrypted or no messages
+    void add(byte[] bytes, int offset, int length) {
+        var rest = ByteBuffer.wrap(bytes, offset, length);
+        if (skipsByte && rest.get() != 'N') {
+            throw new IllegalArgumentException("the connection is encrypted");
+        }
+        skipsByte = false;
+        while (rest.hasRemaining()) {
+            if (header.hasRemaining()) {
+                addToHeader(rest.get());
+            } else {
+                int count = Math.min(missing, rest.remaining());
+                body.write(bytes, rest.position(), Math.min(count, KEPT - body.size()));
+                rest.position(rest.position() + count);
+                missing -= count;
+            }
+            if (!header.hasRemaining() && missing == 0) {
+                emit();
+            }
+        }
+    }
+
+    private void addToHeader(byte next) {
+        if (!header.put(next).hasRemaining()) {
+            missing = header.getInt(1) - Integer.BYTES;
+            if (missing < 0) {
+                throw new IllegalArgumentException("a message is shorter than its header");
+            }
+        }
+    }
+
+    private void emit() {
+        var content = ByteBuffer.wrap(body.toByteArray());
+        if (!isStarting) {
+            reader.read((char) header.get(0), content);
+        } else if (content.getShort() == PROTOCOL) {
+            isStarting = false;
+        } else {
+            negotiates.run();
+        }
+        reset();
+    }
+
+    private void reset() {
+        body.reset();
+        header.clear().position(isStarting ? 1 : 0);
+    }
+}

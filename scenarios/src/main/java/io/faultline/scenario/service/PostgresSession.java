@@ -1,0 +1,189 @@
+package io.faultline.scenario.service;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.history.SqlTransaction;
+import io.faultline.model.history.SqlTransaction.Ending;
+import io.faultline.model.history.SqlTransaction.Statement;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/// Pairs the statements of one connection with the server's answers, and groups them into
+/// transactions. The messages are those of chapter "Frontend/Backend Protocol" in PostgreSQL's
+/// manual, with simple and extended queries.
+final class PostgresSession {
+
+    private static final int MOST_STATEMENTS = 1000;
+
+    private enum Kind {
+        /// It may consist of several statements, and ends with `ReadyForQuery`.
+        SIMPLE,
+        EXTENDED,
+        SYNC
+    }
+
+    /// @param formats those of the columns of its result
+    private record Request(Kind kind, String text, List<String> parameters, List<Integer> formats) {
+        static final Request SYNC = new Request(Kind.SYNC, "", List.of(), List.of());
+        static final Request UNKNOWN = new Request(Kind.EXTENDED, "", List.of(), List.of());
+    }
+
+    private record Prepared(String text, List<Integer> types) {}
+
+    private final String host;
+    private final String client;
+    private final Consumer<SqlTransaction> log;
+
+    // Both by name; looked up, never iterated.
+    private final Map<String, Prepared> prepared = new HashMap<>();
+    private final Map<String, Request> portals = new HashMap<>();
+
+    private final Queue<Request> pending = new ArrayDeque<>();
+    private final List<Statement> statements = new ArrayList<>();
+    private List<String> returned = List.of();
+    private boolean hasFailed;
+
+    /// Whether the server has answered a part of the first pending request.
+    private boolean isAnswered;
+
+    PostgresSession(String host, String client, Consumer<SqlTransaction> log) {
+        this.host = host;
+        this.client = client;
+        this.log = log;
+    }
+
+    /// A message of the client.
+    void received(char type, ByteBuffer body) {
+        switch (type) {
+            case 'Q' ->
+                    pending.add(
+                            new Request(
+                                    Kind.SIMPLE,
+                                    PostgresValues.string(body),
+                                    List.of(),
+                                    List.of()));
+            case 'P' ->
+                    prepared.put(
+                            PostgresValues.string(body),
+                            new Prepared(
+                                    PostgresValues.string(body),
+                                    PostgresValues.numbers(body, Integer.BYTES)));
+            case 'B' -> portals.put(PostgresValues.string(body), bound(body));
+            case 'E' ->
+                    pending.add(portals.getOrDefault(PostgresValues.string(body), Request.UNKNOWN));
+            case 'C' ->
+                    (body.get() == 'S' ? prepared : portals).remove(PostgresValues.string(body));
+            case 'S', 'F' -> pending.add(Request.SYNC);
+            default -> {}
+        }
+    }
+
+    private Request bound(ByteBuffer body) {
+        var statement =
+                prepared.getOrDefault(PostgresValues.string(body), new Prepared("", List.of()));
+        var formats = PostgresValues.numbers(body, Short.BYTES);
+        var parameters = PostgresValues.values(body, formats, statement.types);
+        return new Request(
+                Kind.EXTENDED,
+                statement.text,
+                parameters,
+                PostgresValues.numbers(body, Short.BYTES));
+    }
+
+    /// A message of the server.
+    void sent(char type, ByteBuffer body, SimTime now) {
+        if (pending.isEmpty()) {
+            return;
+        }
+        switch (type) {
+            case 'D' -> {
+                if (returned.isEmpty()) {
+                    returned = PostgresValues.values(body, pending.element().formats, List.of());
+                }
+            }
+            case 'C' -> complete(PostgresValues.string(body), now);
+            case 'I', 's' -> complete("", now);
+            case 'E' -> {
+                hasFailed = true;
+                add(take(), message(body), true, now);
+            }
+            case 'Z' -> ready((char) body.get(), now);
+            default -> {}
+        }
+    }
+
+    private static String message(ByteBuffer error) {
+        while (error.hasRemaining()) {
+            byte field = error.get();
+            var value = PostgresValues.string(error);
+            if (field == 'M') {
+                return value;
+            }
+        }
+        return "";
+    }
+
+    /// The request that the server has just answered.
+    private Request take() {
+        isAnswered = pending.element().kind != Kind.EXTENDED;
+        return isAnswered ? pending.element() : pending.remove();
+    }
+
+    private void complete(String tag, SimTime now) {
+        var request = take();
+        if ("COMMIT".equals(tag)) {
+            end(Ending.COMMITTED, now);
+        } else if (!tag.isEmpty() && !"BEGIN".equals(tag) && !"ROLLBACK".equals(tag)) {
+            add(request, tag, false, now);
+        }
+        // ROLLBACK also answers ROLLBACK TO SAVEPOINT, and the COMMIT of a failed transaction.
+        hasFailed |= "ROLLBACK".equals(tag);
+        returned = List.of();
+    }
+
+    private void add(Request request, String result, boolean isError, SimTime now) {
+        if (statements.size() < MOST_STATEMENTS) {
+            statements.add(
+                    new Statement(
+                            now, request.text, request.parameters, returned, result, isError));
+        }
+        returned = List.of();
+    }
+
+    /// @param status `I` outside a transaction, `T` in one, and `E` in one that has failed
+    private void ready(char status, SimTime now) {
+        // After an error, the server skips all requests up to the next Sync.
+        var request = pending.poll();
+        while (request != null && request.kind == Kind.EXTENDED) {
+            request = pending.poll();
+        }
+        isAnswered = false;
+        if (status == 'I') {
+            end(hasFailed ? Ending.ROLLED_BACK : Ending.COMMITTED, now);
+        }
+        hasFailed = status == 'E';
+    }
+
+    /// The server has closed the connection, or has ended.
+    void close(SimTime now) {
+        pending.stream()
+                .skip(isAnswered ? 1 : 0)
+                .filter(it -> it.kind != Kind.SYNC)
+                .forEach(it -> add(it, "", false, now));
+        pending.clear();
+        end(Ending.DISCONNECTED, now);
+    }
+
+    private void end(Ending ending, SimTime now) {
+        if (!statements.isEmpty()) {
+            log.accept(new SqlTransaction(host, client, statements, now, ending));
+            statements.clear();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.faultline.scenario.service;
+
+import io.faultline.jdk.Errno;
+import io.faultline.jdk.TcpCalls;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.entity.Kronos;
+
+import java.nio.BufferUnderflowException;
+
+/// The server's end of a connection to PostgreSQL. It shows all bytes to a [PostgresSession], and
+/// changes none.
+final class PostgresTap extends ForwardingSocket {
+
+    private final PostgresSession session;
+    private final PostgresFrames received;
+    private final PostgresFrames sent;
+    private boolean isReadable = true;
+
+    PostgresTap(TcpCalls socket, PostgresSession session) {
+        super(socket);
+        this.session = session;
+        sent = PostgresFrames.ofServer((type, body) -> session.sent(type, body, now()));
+        received = PostgresFrames.ofClient(session::received, sent::skipByte);
+    }
+
+    private static SimTime now() {
+        return new SimTime(Kronos.currentTime());
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) {
+        int count = super.read(to, offset, length);
+        show(received, to, offset, count);
+        return count;
+    }
+
+    /// A commit counts even if its client is gone.
+    @Override
+    public int write(byte[] from, int offset, int length) {
+        int count = super.write(from, offset, length);
+        show(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
+        return count;
+    }
+
+    private void show(PostgresFrames frames, byte[] bytes, int offset, int count) {
+        try {
+            if (isReadable && count > 0) {
+                frames.add(bytes, offset, count);
+            }
+        } catch (BufferUnderflowException | IllegalArgumentException _) {
+            isReadable = false; // The connection is encrypted, or violates the protocol.
+        }
+    }
+
+    @Override
+    public void close() {
+        if (isReadable && Kronos.isInRun()) {
+            session.close(now());
+        }
+        super.close();
+    }
+}
