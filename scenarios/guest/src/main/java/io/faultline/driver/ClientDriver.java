@@ -3,7 +3,7 @@ package io.faultline.driver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.security.NoSuchAlgorithmException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class ClientDriver {
     private final OperationMix mix;
     private final Optional<VariedLoad> load;
 
-    private ClientDriver(DriverArguments settings) throws NoSuchAlgorithmException {
+    private ClientDriver(DriverArguments settings) throws GeneralSecurityException {
         this.settings = settings;
         // A restarted client cannot tell how much of the profile has passed.
         load = settings.optional("load").filter(_ -> !isRestart).map(VariedLoad::new);
@@ -74,7 +74,7 @@ public final class ClientDriver {
 
     /// @param arguments see [DriverArguments]
     public static void main(String... arguments)
-            throws InterruptedException, NoSuchAlgorithmException {
+            throws InterruptedException, GeneralSecurityException {
         var driver = new ClientDriver(DriverArguments.of(arguments));
         if (!driver.isRestart) {
             driver.awaitService();

@@ -2,6 +2,7 @@ package io.faultline.driver;
 
 import com.jayway.jsonpath.Configuration;
 
+import io.faultline.driver.RedirectPolicy.Step;
 import io.faultline.driver.RequestException.Cause;
 
 import java.net.ConnectException;
@@ -16,8 +17,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.security.NoSuchAlgorithmException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +29,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 
-/// HTTP/1.1 with persistent connections.
+/// HTTP/1.1 with persistent connections, optionally over TLS.
 final class HttpTransport implements Transport {
 
-    private static final int REDIRECTION = 3;
-    private static final int FOUND = 302;
-    private static final int SEE_OTHER = 303;
+    private static final int MOST_REDIRECTS = 5;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int REQUEST_TIMEOUT = 408;
@@ -46,11 +47,15 @@ final class HttpTransport implements Transport {
     private final SessionSetup setup;
     private final Duration timeout;
     private final HttpClient client;
+    private final RedirectPolicy redirects;
+    private final boolean usesTls;
 
-    HttpTransport(DriverArguments settings, SessionSetup setup) throws NoSuchAlgorithmException {
+    HttpTransport(DriverArguments settings, SessionSetup setup) throws GeneralSecurityException {
         this.settings = settings;
         this.setup = setup;
         timeout = settings.duration("timeout");
+        redirects = new RedirectPolicy(settings.words("hosts"));
+        usesTls = settings.optional("tls").isPresent();
         var builder = HttpClient.newBuilder();
         if (!setup.isEmpty()) {
             builder.cookieHandler(new CookieManager(null, CookiePolicy.ACCEPT_ALL));
@@ -61,7 +66,8 @@ final class HttpTransport implements Transport {
                         // refused.
                         .connectTimeout(timeout.minus(timeout.dividedBy(100)))
                         // The default context would load all trusted certificates in every run.
-                        .sslContext(SSLContext.getInstance("TLS"))
+                        .sslContext(
+                                usesTls ? AnyCertificate.context() : SSLContext.getInstance("TLS"))
                         .sslParameters(new SSLParameters())
                         .build();
     }
@@ -85,9 +91,19 @@ final class HttpTransport implements Transport {
         SessionSetup.Sender sender = step -> read(attempt(server, step, Map.of()), step).getFirst();
         int completions = setup.runAfter(0, sender);
         var reply = attempt(server, request, values);
-        if (reply.response.statusCode() == UNAUTHORIZED && isListed(UNAUTHORIZED, "refused")) {
-            setup.runAfter(completions, sender);
-            reply = attempt(server, request, values);
+        boolean isUnauthorised =
+                reply.response.statusCode() == UNAUTHORIZED && isListed(UNAUTHORIZED, "refused");
+        if (isUnauthorised || reply.step == Step.LOG_IN) {
+            // A write may have taken effect before its redirect, as a registration does.
+            boolean isHarmless = isUnauthorised || RedirectPolicy.onlyReads(request);
+            try {
+                setup.runAfter(completions, sender);
+            } catch (RequestException e) {
+                throw new RequestException(e.reason(), e.getMessage(), isHarmless);
+            }
+            if (isHarmless) {
+                reply = attempt(server, request, values);
+            }
         }
         return answer(reply, request);
     }
@@ -118,7 +134,8 @@ final class HttpTransport implements Transport {
     }
 
     /// @param what the method and target of its request
-    private record Reply(String what, HttpResponse<String> response) {}
+    /// @param step what it means, if it is a redirect
+    private record Reply(String what, HttpResponse<String> response, Step step) {}
 
     private Reply attempt(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
@@ -130,8 +147,44 @@ final class HttpTransport implements Transport {
                                         URLEncoder.encode(it, StandardCharsets.UTF_8)
                                                 .replace("+", "%20"));
         var target = server + ":" + settings.text("port") + path;
-        var what = request.text("method") + " " + target;
-        return new Reply(what, exchange(build(target, request, values), what));
+        return follow(
+                build(target, request, values),
+                request.text("method") + " " + target,
+                request,
+                values);
+    }
+
+    private Reply follow(
+            HttpRequest first, String what, DriverArguments request, Map<String, String> values)
+            throws RequestException, InterruptedException {
+        var routes = new ArrayList<String>();
+        var sent = first;
+        var account = what;
+        while (routes.size() <= MOST_REDIRECTS) {
+            var response = exchange(sent, account);
+            int status = response.statusCode();
+            var redirect = Redirect.in(response).filter(_ -> !isListed(status, "refused"));
+            var step = Step.STOP;
+            if (redirect.isPresent()) {
+                routes.add(redirect.get().route(values.values()));
+                step =
+                        isListed(status, "ok")
+                                ? redirects.ofListed(redirect.get(), routes.getLast(), request)
+                                : redirects.of(redirect.get(), routes.getLast(), request, account);
+            }
+            if (step != Step.REPEAT && step != Step.GET) {
+                if (step == Step.ACCEPT || step == Step.STOP && isListed(status, "ok")) {
+                    redirects.learn(request, routes);
+                }
+                return new Reply(account, response, step);
+            }
+            var next =
+                    HttpRequest.newBuilder(sent, (_, _) -> true).uri(redirect.orElseThrow().to());
+            sent = (step == Step.GET ? next.GET() : next).build();
+            account = "%s, redirected to %s,".formatted(what, sent.uri());
+        }
+        throw RequestException.rejected(
+                "%s was redirected more than %s times".formatted(what, MOST_REDIRECTS));
     }
 
     private List<String> read(Reply reply, DriverArguments request) throws RequestException {
@@ -143,7 +196,16 @@ final class HttpTransport implements Transport {
                         || request.optional("mayBeMissing").isPresent())) {
             return List.of();
         }
-        if (!isListed(status, "ok")) {
+        if (reply.step == Step.LOG_IN) {
+            throw RedirectPolicy.failure(
+                    what,
+                    Redirect.in(response).orElseThrow(),
+                    ", a login page; log in with 'setup'"
+                            + (RedirectPolicy.onlyReads(request)
+                                    ? ""
+                                    : ", or add the status to http.ok if it means success"));
+        }
+        if (reply.step != Step.ACCEPT && !isListed(status, "ok")) {
             boolean isTransient =
                     status >= SERVER_ERROR
                             || status == REQUEST_TIMEOUT
@@ -155,7 +217,11 @@ final class HttpTransport implements Transport {
                                     what,
                                     status,
                                     RequestException.quote(response.body()),
-                                    redirectAdvice(response, request)),
+                                    Redirect.mayReportChange(status)
+                                                    && !RedirectPolicy.onlyReads(request)
+                                            ? "; if that means success, add %s to http.ok"
+                                                    .formatted(status)
+                                            : ""),
                     isListed(status, "refused"));
         }
         var body =
@@ -173,17 +239,6 @@ final class HttpTransport implements Transport {
         return List.of(body);
     }
 
-    private static String redirectAdvice(HttpResponse<String> response, DriverArguments request) {
-        int status = response.statusCode();
-        if (status / 100 != REDIRECTION) {
-            return "";
-        }
-        return !request.text("method").equals("GET") && (status == FOUND || status == SEE_OTHER)
-                ? "; if that means success, add %s to http.ok".formatted(status)
-                : "; redirects are not followed, so request %s directly"
-                        .formatted(response.headers().firstValue("Location").orElse("the target"));
-    }
-
     private boolean isListed(int status, String list) {
         var statuses = settings.words(list);
         var exact = Integer.toString(status);
@@ -195,7 +250,8 @@ final class HttpTransport implements Transport {
     private HttpRequest build(String target, DriverArguments request, Map<String, String> values)
             throws RequestException {
         var saved = setup.saved();
-        var builder = HttpRequest.newBuilder(URI.create("http://" + target));
+        var builder =
+                HttpRequest.newBuilder(URI.create((usesTls ? "https://" : "http://") + target));
         var json =
                 request.optional("json")
                         .map(it ->
@@ -242,6 +298,12 @@ final class HttpTransport implements Transport {
                     "%s timed out after %s ms".formatted(what, timeout.toMillis()));
         } catch (ExecutionException e) {
             var cause = e.getCause();
+            if (cause instanceof SSLHandshakeException) {
+                throw new RequestException(
+                        Cause.UNAVAILABLE,
+                        what + " could not connect with TLS: " + cause.getMessage(),
+                        true);
+            }
             throw cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
                     ? new RequestException(Cause.UNAVAILABLE, what + " could not connect", true)
                     : new RequestException(what + " failed: " + cause);

@@ -79,6 +79,9 @@ public final class ClientProcess {
                 .ifPresent(http -> {
                     add("http.hosts", http.hosts());
                     add("http.port", http.port());
+                    if (http.tls()) {
+                        add("http.tls", true);
+                    }
                     add("http.timeout", http.timeout());
                     add("http.retries", http.retries());
                     add("http.ok", http.ok());

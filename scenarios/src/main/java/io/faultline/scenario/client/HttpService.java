@@ -18,6 +18,8 @@ public record HttpService(
         @Setting("the programs or hosts that serve the requests, which go to each in turn")
                 List<NodeId> hosts,
         @Setting(value = "the port of each host", byDefault = "8080") int port,
+        @Setting(value = "whether to use HTTPS; any certificate is accepted", byDefault = "false")
+                boolean tls,
         @Setting(value = "how long an attempt may take", byDefault = "2s") Duration timeout,
         @Setting(
                         value =
@@ -31,7 +33,8 @@ public record HttpService(
         @Setting(
                         value =
                                 "the statuses that mean that the request had no effect; any status"
-                                        + " in neither list leaves the outcome unknown",
+                                    + " in neither list leaves the outcome unknown, unless it is a"
+                                    + " redirect",
                         byDefault = "[4xx]")
                 List<Literal> refused,
         @Setting("headers of every request, such as Authorization") Map<String, Literal> headers) {

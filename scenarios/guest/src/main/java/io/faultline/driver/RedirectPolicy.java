@@ -1,0 +1,111 @@
+package io.faultline.driver;
+
+import io.faultline.driver.RequestException.Cause;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Decides what a redirect means.
+///
+/// A redirect to a login or an error page looks like one to the result of a write. The warm-up
+/// shows that the first successful write can be read, so later ones count only if they take the
+/// same route.
+final class RedirectPolicy {
+
+    private static final List<String> READS = List.of("read", "list", "copy", "balances");
+
+    enum Step {
+        /// The response counts by its status.
+        STOP,
+        /// The redirect acknowledges the request.
+        ACCEPT,
+        /// The same request goes to the target.
+        REPEAT,
+        /// The target is fetched with a GET.
+        GET,
+        /// The session has ended.
+        LOG_IN
+    }
+
+    private final List<String> hosts;
+
+    /// The routes of the redirects in each operation's first success; never iterated.
+    private final Map<String, List<String>> known = new ConcurrentHashMap<>();
+
+    RedirectPolicy(List<String> hosts) {
+        this.hosts = hosts;
+    }
+
+    static boolean onlyReads(DriverArguments request) {
+        return request.text("method").equals("GET") || READS.contains(request.text("operation"));
+    }
+
+    /// A request has succeeded after redirects with these routes.
+    void learn(DriverArguments request, List<String> routes) {
+        known.putIfAbsent(request.text("operation"), List.copyOf(routes));
+    }
+
+    /// For a status that the client lists as a success.
+    Step ofListed(Redirect redirect, String route, DriverArguments request) {
+        return redirect.leadsToLogin() && isNew(route, request) && !isSetup(request)
+                ? Step.LOG_IN
+                : Step.STOP;
+    }
+
+    /// For a status that the client does not list.
+    ///
+    /// @param what the request, for people
+    /// @throws RequestException if the outcome is unknown
+    Step of(Redirect redirect, String route, DriverArguments request, String what)
+            throws RequestException {
+        if (redirect.leadsToLogin() && !isSetup(request)) {
+            return Step.LOG_IN;
+        }
+        if (onlyReads(request)) {
+            requireReachable(redirect, what);
+            return redirect.repeatsRequest() ? Step.REPEAT : Step.GET;
+        }
+        boolean isRelay = redirect.repeatsRequest() && redirect.keepsPath();
+        if (!isRelay && !isSetup(request) && isNew(route, request)) {
+            throw failure(what, redirect, ", unlike its first success");
+        }
+        if (Redirect.mayReportChange(redirect.status())) {
+            return Step.ACCEPT;
+        }
+        if (!redirect.repeatsRequest()) {
+            throw failure(
+                    what,
+                    redirect,
+                    "; only a read follows that status, so request the target directly");
+        }
+        requireReachable(redirect, what);
+        return Step.REPEAT;
+    }
+
+    private static boolean isSetup(DriverArguments request) {
+        return request.text("operation").startsWith("setup.");
+    }
+
+    private boolean isNew(String route, DriverArguments request) {
+        return !known.getOrDefault(request.text("operation"), List.of(route)).contains(route);
+    }
+
+    /// The headers of a request may hold credentials.
+    private void requireReachable(Redirect redirect, String what) throws RequestException {
+        if (!redirect.from().getScheme().equals(redirect.to().getScheme())) {
+            throw failure(what, redirect, "; set http.tls and http.port to match it");
+        }
+        if (!hosts.contains(String.valueOf(redirect.to().getHost()))) {
+            throw failure(what, redirect, ", which is not in http.hosts");
+        }
+    }
+
+    static RequestException failure(String what, Redirect redirect, String remark) {
+        return new RequestException(
+                Cause.REJECTED,
+                "%s got status %s with a redirect to %s%s"
+                        .formatted(what, redirect.status(), redirect.to(), remark),
+                false);
+    }
+}
