@@ -190,6 +190,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Frees the memory of programs that are over.
     private static void release() {
         ALL.removeIf(jvm -> jvm.isOver && jvm.letsGo());
+        BeanListeners.release();
         NativeProcess.release();
     }
 

@@ -1,0 +1,58 @@
+package java.lang;
+
+import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.SimulatedJvm;
+
+import jdk.internal.misc.Unsafe;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The notification listeners that programs add to the platform MXBeans, as Micrometer does for
+/// garbage collections.
+///
+/// All processes share these beans, so a listener would keep its dead process in memory, with its
+/// classes and its whole run.
+public final class BeanListeners {
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final String LISTENER = "listener";
+    private static final List<String> FIELDS = List.of(LISTENER, "filter", "handback");
+    private static final List<Registration> ALL = new ArrayList<>();
+
+    /// @param entry a `NotificationEmitterSupport.ListenerInfo`
+    private record Registration(SimulatedJvm process, Object entry) {}
+
+    private BeanListeners() {}
+
+    /// Adds an entry to a bean's list, and drops those that [#release] has emptied.
+    @InPlaceOf(
+            value = List.class,
+            in = "sun.management.NotificationEmitterSupport",
+            forPrograms = true)
+    public static boolean add(List<Object> entries, Object entry) {
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (UNSAFE.getReference(entries.get(i), offset(entry, LISTENER)) == null) {
+                entries.remove(i);
+            }
+        }
+        ALL.add(new Registration(ProgramThreads.jvm(), entry));
+        return entries.add(entry);
+    }
+
+    /// Empties the entries of dead processes. The beans send no notifications in a worker.
+    public static void release() {
+        for (int i = ALL.size() - 1; i >= 0; i--) {
+            if (ALL.get(i).process().isOver()) {
+                var entry = ALL.remove(i).entry();
+                for (var field : FIELDS) {
+                    UNSAFE.putReference(entry, offset(entry, field), null);
+                }
+            }
+        }
+    }
+
+    private static long offset(Object entry, String field) {
+        return UNSAFE.objectFieldOffset(entry.getClass(), field);
+    }
+}
