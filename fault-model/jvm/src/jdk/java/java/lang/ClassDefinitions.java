@@ -15,7 +15,7 @@ import java.util.Arrays;
 public final class ClassDefinitions {
 
     /// The source that the JDK gives for the class of a `Proxy`.
-    private static final String PROXY = "__dynamic_proxy__";
+    static final String PROXY = "__dynamic_proxy__";
 
     /// `MethodHandleNatives.Constants.HIDDEN_CLASS`.
     private static final int HIDDEN_CLASS = 2;

@@ -136,6 +136,9 @@ public final class ClassGuards {
         if (ProgramAgents.isOfJvm(loader)) {
             return Class.forName0(name, initialise, loader, caller);
         }
+        if (areInUse) {
+            ProxyNames.expectNoneIn(name);
+        }
         var type = Class.forName0(name, false, loader, caller);
         if (initialise) {
             ClassInitialisers.await(type);

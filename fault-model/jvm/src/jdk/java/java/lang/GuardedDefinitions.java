@@ -36,6 +36,9 @@ public final class GuardedDefinitions {
         if (file == null) {
             return ClassLoader.defineClass1(loader, name, bytes, from, length, domain, source);
         }
+        if (!ClassDefinitions.PROXY.equals(source)) {
+            reused.proxyNames.expectNoneIn(file.bytes());
+        }
         var type = reused.redefined(loader, file);
         if (type == null) {
             var code = file.bytes();
@@ -64,6 +67,7 @@ public final class GuardedDefinitions {
             return ClassLoader.defineClass0(
                     loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
         }
+        reused.proxyNames.expectNoneIn(file.bytes());
         var type = (flags & HIDDEN) == 0 ? reused.redefined(loader, file) : null;
         if (type == null) {
             var code = file.bytes();
@@ -87,6 +91,9 @@ public final class GuardedDefinitions {
     @Hidden
     @InPlaceOf(ClassLoader.class)
     public static Class<?> findLoadedClass0(ClassLoader loader, String name) {
+        if (ClassGuards.areInUse) {
+            ProxyNames.expectNoneIn(name);
+        }
         var type = loader.findLoadedClass0(name);
         if (!ClassGuards.isPending(type)) {
             return type;

@@ -73,6 +73,7 @@ public final class NativeFrames {
     @InPlaceOf(Throwable.class)
     public static StackTraceElement[] getOurStackTrace(Throwable thrown) {
         if (ClassGuards.areInUse && thrown.backtrace != null) {
+            ProxyNames.expectNoneIn(thrown);
             var cause = thrown instanceof NoClassDefFoundError ? thrown.cause : thrown;
             if (cause instanceof ClassNotFoundException missing && isRemembered(missing)) {
                 ReusedLoader.invalidateRunHere();

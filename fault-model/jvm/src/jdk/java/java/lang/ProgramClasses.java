@@ -94,6 +94,9 @@ public final class ProgramClasses {
     @InPlaceOf(Class.class)
     public static String initClassName(Class<?> type) {
         var name = type.initClassName();
+        if (ClassGuards.areInUse && type.isArray()) {
+            ProxyNames.namesArray(name);
+        }
         var jvm = type.isHidden() ? ProgramThreads.jvm() : null;
         if (jvm != null) {
             var common = name.substring(0, name.lastIndexOf('/') + 1);

@@ -22,6 +22,7 @@ public final class ReusedLoader {
 
     final ClassReuse reuse;
     final Map<String, Module> proxyModules = new HashMap<>();
+    final ProxyNames proxyNames = new ProxyNames(this);
 
     private final ClassLoader loader;
     private final List<GuardedClass> classes = new ArrayList<>();
@@ -104,6 +105,12 @@ public final class ReusedLoader {
         return earlier.type;
     }
 
+    /// Whether the running process has generated a class of this name.
+    boolean hasGenerated(String name) {
+        var guarded = named.get(name);
+        return guarded != null && guarded.isGenerated && !guarded.isDormant;
+    }
+
     /// @param original the class file without guards
     void addNamed(Class<?> type, GuardedFile file, byte[] original) {
         if (type.getClassLoader() != loader) {
@@ -177,6 +184,7 @@ public final class ReusedLoader {
         loader.defaultAssertionStatus = false;
         ClassPaths.forgetResources(loader);
         JdkClassCaches.evict(loader);
+        proxyNames.reset();
         return isClean;
     }
 

@@ -2,6 +2,10 @@ package java.lang.reflect;
 
 import io.faultline.jdk.InPlaceOf;
 
+import jdk.internal.access.JavaLangAccess;
+import jdk.internal.vm.annotation.Hidden;
+
+import java.security.ProtectionDomain;
 import java.util.List;
 
 /// Names the proxy classes of programs. Each process numbers its own.
@@ -51,5 +55,31 @@ public final class ProgramProxies {
             Proxy.ProxyBuilder.nextUniqueNumber.set(next);
             ProgramThreads.initialised();
         }
+    }
+
+    /// Generates a proxy class under its [internal name][ProxyNames].
+    @Hidden
+    @InPlaceOf(value = ProxyGenerator.class, in = "java.lang.reflect.Proxy")
+    public static byte[] generateProxyClass(
+            ClassLoader loader, String name, List<Class<?>> interfaces, int flags) {
+        var internal = ProxyNames.choose(loader, name, interfaces);
+        return ProxyGenerator.generateProxyClass(loader, internal, interfaces, flags);
+    }
+
+    @Hidden
+    @InPlaceOf(value = JavaLangAccess.class, in = "java.lang.reflect.Proxy")
+    public static Class<?> defineClass(
+            JavaLangAccess access,
+            ClassLoader loader,
+            String name,
+            byte[] bytes,
+            ProtectionDomain domain,
+            String source) {
+        var internal = ProxyNames.chosen(loader, name);
+        var type = access.defineClass(loader, internal, bytes, domain, source);
+        if (!internal.equals(name)) {
+            ProxyNames.rename(type, name);
+        }
+        return type;
     }
 }

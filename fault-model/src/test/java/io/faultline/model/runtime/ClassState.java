@@ -1,6 +1,8 @@
 package io.faultline.model.runtime;
 
 import java.beans.Introspector;
+import java.io.Closeable;
+import java.io.Flushable;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.annotation.Retention;
@@ -11,6 +13,8 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -21,6 +25,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+
+import javax.management.ListenerNotFoundException;
+import javax.management.NotificationEmitter;
+import javax.management.NotificationListener;
 
 /// A program that prints what it can observe of the state of its classes. Its argument selects the
 /// part that runs.
@@ -41,6 +49,8 @@ final class ClassState {
             case "order" -> order();
             case "reflection" -> reflection();
             case "caches" -> caches();
+            case "proxies" -> proxies(args[1], args[2]);
+            case "listen" -> listen();
             case "generate" -> generate(args[1]);
             case "resolve" -> resolve(args[1], args[2].split(" "));
             case "deadlock" -> deadlock();
@@ -242,6 +252,53 @@ final class ClassState {
         System.out.println(proxy.getClass() + " " + ((Defaults) proxy).get());
     }
 
+    interface Private {
+        void call();
+    }
+
+    /// Creates proxies in the given order, and then uses each in the given way.
+    private static void proxies(String order, String use) {
+        Class<?>[] all = {Runnable.class, Closeable.class, Flushable.class, Private.class};
+        var loader = ClassState.class.getClassLoader();
+        InvocationHandler caller =
+                (_, _, _) -> {
+                    System.out.println(new Throwable().getStackTrace()[1]);
+                    return null;
+                };
+        for (char digit : order.toCharArray()) {
+            var implemented = all[digit - '0'];
+            var proxy = Proxy.newProxyInstance(loader, new Class<?>[] {implemented}, caller);
+            var type = proxy.getClass();
+            System.out.println(type + " " + type.getSimpleName() + " " + type.hashCode());
+            switch (use) {
+                case "call" -> attempt(() -> implemented.getMethods()[0].invoke(proxy));
+                case "cast" -> printFailure(() -> (String) proxy);
+                case "forName" -> attempt(() -> Class.forName(type.getName()).equals(type));
+                case "loadClass" -> attempt(() -> loader.loadClass(type.getName()).equals(type));
+                case "array" -> attempt(() -> type.arrayType().getName());
+                case "resolve" -> attempt(() -> resolveFrom(type.getName()).equals(type));
+                default -> throw new IllegalArgumentException(use);
+            }
+        }
+    }
+
+    private static Object resolveFrom(String name) throws ReflectiveOperationException {
+        var reference =
+                MethodHandles.lookup().defineClass(referenceTo(GENERATED + name.hashCode(), name));
+        return reference.getMethod("checkClass").invoke(null);
+    }
+
+    /// Leaves a large listener at a platform MXBean.
+    private static void listen() throws ListenerNotFoundException {
+        var bean = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
+        var payload = new byte[PAYLOAD_BYTES];
+        NotificationListener removed = (_, _) -> {};
+        bean.addNotificationListener(removed, null, null);
+        bean.addNotificationListener((_, _) -> payload[0]++, _ -> payload[0] == 0, payload);
+        bean.removeNotificationListener(removed);
+        System.out.println("listening");
+    }
+
     /// Defines a class with a static field of the given name.
     private static void generate(String field) throws ReflectiveOperationException {
         attempt(() -> Class.forName(GENERATED));
@@ -262,10 +319,10 @@ final class ClassState {
     }
 
     /// A class whose only method resolves another class.
-    private static byte[] referenceTo(String name) {
+    private static byte[] referenceTo(String from, String name) {
         return ClassFile.of()
                 .build(
-                        ClassDesc.of(GENERATED),
+                        ClassDesc.of(from),
                         to ->
                                 to.withMethodBody(
                                         "checkClass",
@@ -277,7 +334,7 @@ final class ClassState {
     /// Uses or defines a class that the class path may lack.
     private static void resolve(String name, String... steps) throws ReflectiveOperationException {
         var lookup = MethodHandles.lookup();
-        var reference = lookup.defineClass(referenceTo(name)).getMethod("checkClass");
+        var reference = lookup.defineClass(referenceTo(GENERATED, name)).getMethod("checkClass");
         for (var step : steps) {
             switch (step) {
                 case "define" -> lookup.defineClass(emptyClass(name));

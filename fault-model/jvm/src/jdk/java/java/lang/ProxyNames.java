@@ -1,0 +1,154 @@
+package java.lang;
+
+import io.faultline.jdk.AddedTo;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The names of the proxy classes in a [ReusedLoader].
+///
+/// The JDK numbers proxy classes in the order of their creation, which depends on the seed. A
+/// loader therefore defines one class for each list of interfaces, under an *internal* name, and
+/// each process *renames* it to the name that a new loader would give it. Reflection and stack
+/// traces show that name. Where the JVM would use the internal one, the run is invalidated.
+public final class ProxyNames {
+
+    private static final String PREFIX = "$Proxy";
+
+    private final ReusedLoader loader;
+
+    /// The internal names, by package and interfaces.
+    private final Map<String, String> internalNames = new HashMap<>();
+
+    private final Set<String> taken = new HashSet<>();
+
+    /// The internal names of the running process's proxies, by their visible names, if these
+    /// differ.
+    private final Map<String, String> aliases = new HashMap<>();
+
+    /// The numbers in both names of each alias.
+    private final Set<String> ambiguous = new HashSet<>();
+
+    private final List<Class<?>> renamed = new ArrayList<>();
+
+    ProxyNames(ReusedLoader loader) {
+        this.loader = loader;
+    }
+
+    /// Returns the internal name for a proxy class that the JDK is about to generate.
+    public static String choose(ClassLoader loader, String name, List<Class<?>> interfaces) {
+        var reused = ReusedLoader.of(loader);
+        return reused == null ? name : reused.proxyNames.choose(name, interfaces);
+    }
+
+    private String choose(String name, List<Class<?>> interfaces) {
+        var key = name.substring(0, name.lastIndexOf(PREFIX)) + interfaces;
+        var internal = internalNames.get(key);
+        if (internal == null) {
+            internal = taken.contains(name) ? name + "_" + taken.size() : name;
+            internalNames.put(key, internal);
+            taken.add(internal);
+        } else if (loader.hasGenerated(internal)) {
+            throw loader.diverged(name);
+        }
+        if (!internal.equals(name)) {
+            aliases.put(name, internal);
+            ambiguous.add(numberAt(name, name.lastIndexOf(PREFIX)));
+            ambiguous.add(numberAt(internal, internal.lastIndexOf(PREFIX)));
+        }
+        return internal;
+    }
+
+    /// Returns the result of [#choose] for a visible name.
+    public static String chosen(ClassLoader loader, String name) {
+        var reused = ReusedLoader.of(loader);
+        return reused == null ? name : reused.proxyNames.aliases.getOrDefault(name, name);
+    }
+
+    /// Gives a proxy class that has just been defined its visible name.
+    public static void rename(Class<?> type, String name) {
+        ReusedLoader.of(type.getClassLoader()).proxyNames.renamed.add(type);
+        setName(type, name.intern());
+    }
+
+    /// The hash code of a class is that of its name.
+    private static void setName(Class<?> type, String name) {
+        type.name = name;
+        type.faultlineCode = 0;
+    }
+
+    /// Restores the internal names. No map may have the classes as keys any more.
+    void reset() {
+        renamed.forEach(type -> setName(type, null));
+        renamed.clear();
+        aliases.clear();
+        ambiguous.clear();
+    }
+
+    /// Invalidates the run if a text that goes to or comes from the JVM names a renamed proxy.
+    static void expectNoneIn(String text) {
+        if (text != null && text.contains(PREFIX)) {
+            var reused = ReusedLoader.here();
+            if (reused != null && reused.proxyNames.hasAmbiguousName(text)) {
+                reused.reuse.invalidateRun();
+            }
+        }
+    }
+
+    /// The JVM would resolve such a name in a generated class.
+    void expectNoneIn(byte[] classFile) {
+        if (!ambiguous.isEmpty()) {
+            expectNoneIn(new String(classFile, StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    /// The JVM has put internal names into the messages of these exceptions.
+    static void expectNoneIn(Throwable thrown) {
+        if (thrown instanceof ClassCastException
+                || thrown instanceof ArrayStoreException
+                || thrown instanceof LinkageError) {
+            expectNoneIn(thrown.detailMessage);
+        }
+    }
+
+    @AddedTo(Throwable.class)
+    public static String getMessage(Throwable thrown) {
+        if (ClassGuards.areInUse) {
+            expectNoneIn(thrown);
+        }
+        return thrown.detailMessage;
+    }
+
+    /// An array class keeps its name, which contains the internal name of its elements.
+    static void namesArray(String name) {
+        var reused = name.contains(PREFIX) ? ReusedLoader.here() : null;
+        if (reused != null) {
+            expectNoneIn(name);
+            reused.reuse.retire();
+        }
+    }
+
+    private boolean hasAmbiguousName(String text) {
+        for (int at = text.indexOf(PREFIX); at >= 0; at = text.indexOf(PREFIX, at + 1)) {
+            if (ambiguous.contains(numberAt(text, at))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Includes letters, so that `$Proxy1BeanInfo` is not taken for `$Proxy1`.
+    private static String numberAt(String text, int prefix) {
+        int start = prefix + PREFIX.length();
+        int end = start;
+        while (end < text.length() && Character.isLetterOrDigit(text.charAt(end))) {
+            end++;
+        }
+        return text.substring(start, end);
+    }
+}
