@@ -17,7 +17,6 @@ import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.ByteBuffer;
 import java.security.CodeSource;
 import java.security.cert.Certificate;
 import java.util.Arrays;
@@ -34,6 +33,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /// What is in a class path, read and changed once for all programs that begin with it: each of them
 /// loads its classes anew, but they are the same, unless they were built anew.
@@ -65,13 +65,13 @@ final class ClassCache {
     private final Set<FileVersion> jars = ConcurrentHashMap.newKeySet();
 
     /// Classes that programs load by loaders of their own, before and after they were changed.
-    private final Map<ByteBuffer, byte[]> others = new ConcurrentHashMap<>();
+    private final Map<Content, byte[]> others = new ConcurrentHashMap<>();
 
     /// Created for the first class that is not [#stored].
     private CallRedirector redirect;
 
     /// Classes for reused loaders, by their bytes without guards.
-    private final Map<ByteBuffer, Optional<GuardedFile>> guarded = new ConcurrentHashMap<>();
+    private final Map<Content, Optional<GuardedFile>> guarded = new ConcurrentHashMap<>();
 
     private final AtomicLong bytesByContent = new AtomicLong();
     private final AtomicInteger idleRuns = new AtomicInteger();
@@ -90,6 +90,23 @@ final class ClassCache {
             CodeSource source,
             Optional<Manifest> manifest,
             Optional<FileVersion> file) {}
+
+    /// A class file as a key. The first JIT compiler has an intrinsic for the CRC, but none for the
+    /// hash code of an array.
+    private record Content(byte[] bytes) {
+
+        @Override
+        public int hashCode() {
+            var checksum = new CRC32C();
+            checksum.update(bytes);
+            return (int) checksum.getValue();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Content(byte[] those) && Arrays.equals(bytes, those);
+        }
+    }
 
     private ClassCache(
             URL[] places,
@@ -288,8 +305,8 @@ final class ClassCache {
         return outside(() -> byContent(guarded, type, this::guard));
     }
 
-    private <T> T byContent(Map<ByteBuffer, T> results, byte[] type, Function<byte[], T> step) {
-        var content = ByteBuffer.wrap(type);
+    private <T> T byContent(Map<Content, T> results, byte[] type, Function<byte[], T> step) {
+        var content = new Content(type);
         var result = results.get(content);
         if (result == null) {
             result = step.apply(type);
