@@ -14,9 +14,10 @@ import java.util.function.Supplier;
 /// Gives a program the class loader of its previous process, with every class reset, so that a JVM
 /// defines and compiles the classes once instead of at every start.
 ///
-/// The first run of a program uses new loaders with ordinary classes. So a single run pays nothing,
-/// and a repetition in a fresh JVM checks the reuse. A run in which reuse might have made a
-/// difference is discarded, and repeated with new loaders.
+/// The first run of a program uses new loaders with ordinary classes, unless it [begins a
+/// series][#expectSeries]. So a single run pays nothing, and a repetition in a fresh JVM checks the
+/// reuse. A run in which reuse might have made a difference is discarded, and repeated with new
+/// loaders.
 public final class LoaderPool {
 
     /// The runs after which a program that none of them has started is forgotten.
@@ -25,6 +26,7 @@ public final class LoaderPool {
     private static final Map<Key, LoaderSlot> SLOTS = new LinkedHashMap<>();
 
     private static int run;
+    private static int firstOfSeries;
     private static boolean isOpen;
     private static boolean isInvalid;
     private static int reuses;
@@ -40,6 +42,12 @@ public final class LoaderPool {
             List<Launch.PackageAccess> packages) {}
 
     private LoaderPool() {}
+
+    /// Announces that more runs of the same programs follow the next one, whose classes are
+    /// therefore kept.
+    public static void expectSeries() {
+        firstOfSeries = run + 1;
+    }
 
     /// Performs a run whose programs may reuse loaders, and ends its processes.
     ///
@@ -99,7 +107,9 @@ public final class LoaderPool {
                         fresh.classes(),
                         List.of(fresh.getURLs()).toString(),
                         launch.packages());
-        var loader = SLOTS.computeIfAbsent(key, _ -> new LoaderSlot(run)).lend(fresh, run);
+        // A single jar may be an executable one, whose own loader makes guards useless.
+        int guardedFrom = run == firstOfSeries && command.classPath().size() > 1 ? run : run + 1;
+        var loader = SLOTS.computeIfAbsent(key, _ -> new LoaderSlot(guardedFrom)).lend(fresh, run);
         reuses += loader.equals(fresh) ? 0 : 1;
         return loader;
     }

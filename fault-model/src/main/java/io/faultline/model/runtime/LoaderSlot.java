@@ -17,8 +17,8 @@ final class LoaderSlot {
     private int setbacks;
     private int successes;
 
-    LoaderSlot(int run) {
-        guardedFrom = run + 1;
+    LoaderSlot(int guardedFrom) {
+        this.guardedFrom = guardedFrom;
     }
 
     int lastRun() {

@@ -14,6 +14,8 @@ import io.faultline.model.runtime.launch.ProcessLaunch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,6 +111,43 @@ class LoaderPoolTest {
                 .asString()
                 .endsWith(" 7");
         assertAllLaterProcessesReusedTheLoader();
+    }
+
+    @Test
+    void theFirstRunOfASeriesKeepsItsClasses() {
+        LoaderPool.expectSeries();
+        lastOfSeeds("order");
+        assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * SEEDS - 1);
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+    }
+
+    @Test
+    void eachProcessNumbersItsProxiesInItsOwnOrder() {
+        lastOfSeeds("proxies", "01", "call");
+        assertAllLaterProcessesReusedTheLoader();
+        for (var order : List.of("10", "2301", "3", "0123", "01")) {
+            assertThat(pooled(1, "proxies", order, "call")).anyMatch(it -> it.contains("$Proxy0."));
+        }
+        assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * (SEEDS + 4) - 1);
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cast", "forName", "loadClass", "array", "resolve"})
+    void aRunIsRepeatedIfTheJvmWouldUseTheInternalNameOfAProxy(String use) {
+        lastOfSeeds("proxies", "01", "call");
+        pooled(1, "proxies", "10", use);
+        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions + 1);
+    }
+
+    @Test
+    void aListenerAtAPlatformBeanDoesNotKeepItsProcessInMemory() {
+        LoaderPool.run(() -> output(1, "listen"), _ -> true);
+        long before = usedHeap();
+        var lines = LoaderPool.run(() -> output(2, "listen"), _ -> true).orElseThrow();
+
+        assertThat(lines).endsWith("listening");
+        assertThat(usedHeap() - before).isLessThan(ClassState.PAYLOAD_BYTES);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.judge.FalseStart;
 
 import java.time.Duration;
@@ -129,6 +130,7 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
         var options = new Run.Options("", "");
         var limit = timeout.map(RunTimeout::new);
         try (var _ = limit.orElse(null)) {
+            Runner.of(scenario).expectSeries();
             return engine.run(scenario, limit.map(options::watchedBy).orElse(options))
                     .filter(run -> run.failure().isEmpty() && !Signature.of(run).isProvisional())
                     .filter(run -> run.result().outcome().ending() != Outcome.Ending.INTERRUPTED);

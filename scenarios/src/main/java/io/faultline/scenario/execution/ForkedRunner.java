@@ -57,6 +57,11 @@ final class ForkedRunner implements Runner {
     }
 
     @Override
+    public void expectSeries() {
+        all().run(new SeriesJob(), _ -> {}, _ -> true, _ -> false);
+    }
+
+    @Override
     public Trace traceUntil(Scenario scenario, SimTime until) {
         var options = new Run.Options("", "");
         return run(RunJob.of(scenario, options).until(until), options).trace();
@@ -133,6 +138,10 @@ final class ForkedRunner implements Runner {
             // there should be much of them.
             options.add("-XX:MetaspaceSize=256m");
             options.add("-XX:ReservedCodeCacheSize=256m");
+            // The JVM enlarges its symbol table too late for a program with many classes.
+            options.add("-XX:+UnlockExperimentalVMOptions");
+            options.add("-XX:SymbolTableSize=1048576");
+            options.add("-XX:-UnlockExperimentalVMOptions");
             // Huge pages save about a tenth of the first run.
             if (Files.isDirectory(HUGE_PAGES)) {
                 options.add("-XX:+UseTransparentHugePages");

@@ -135,6 +135,11 @@ public final class InProcessRunner implements Runner {
     }
 
     @Override
+    public void expectSeries() {
+        // The classes of a model are loaded only once anyway.
+    }
+
+    @Override
     public Optional<Run.Options> isolated(Run.Options options) {
         return Optional.empty();
     }

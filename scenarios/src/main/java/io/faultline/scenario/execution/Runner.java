@@ -27,6 +27,10 @@ public sealed interface Runner permits InProcessRunner, ForkedRunner {
     /// @param scenario a scenario whose swarm faults are already generated
     SimulationOutput run(Scenario scenario, Run.Options options);
 
+    /// Announces that the next run is the first of many with the same programs. It changes only
+    /// their speed.
+    void expectSeries();
+
     /// Returns the trace of a run up to and including the given time.
     Trace traceUntil(Scenario scenario, SimTime until);
 
