@@ -131,8 +131,7 @@ final class ForkedRunner implements Runner {
             options.add(TransformedClassFiles.option(jdk));
             options.add("-Xmx" + Runtime.getRuntime().maxMemory());
             options.add("-XX:+UseSerialGC");
-            // Each start of a program has classes of its own, which rarely live long enough for
-            // more.
+            // A program's time is spread over too many methods for C2 to pay off.
             options.add("-XX:TieredStopAtLevel=1");
             // To find out which classes and code are garbage takes a look at all that is not, so
             // there should be much of them.
