@@ -14,7 +14,7 @@ final class Ticker implements AutoCloseable {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /// How long an end may take.
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     /// Something that is printed.
     @FunctionalInterface

@@ -55,8 +55,10 @@ final class JobMain {
                 System.err); // Whatever else is printed here must not get between the answers.
         var answers = Wire.to(new BufferedOutputStream(out));
         answers.flush();
-        // Ctrl-C reaches all processes of a terminal. The other side interrupts the job.
+        // Ctrl-C and timeout(1) signal a whole process group. The other side interrupts the job,
+        // and ends this JVM by closing its input.
         Signals.handle("INT", () -> {});
+        Signals.handle("TERM", () -> {});
         var main = new JobMain(answers);
         start("jobs", main::listen);
         start("progress", main::report);

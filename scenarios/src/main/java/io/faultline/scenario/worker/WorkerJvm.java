@@ -35,8 +35,9 @@ final class WorkerJvm implements AutoCloseable {
     /// What the exit code of a process is above if a signal has ended it.
     private static final int SIGNALLED = 128;
 
-    /// How long a job has to stop after an interrupt, in seconds.
-    private static final int STOPS_WITHIN = 5;
+    /// How long a job has to stop after an interrupt, in seconds. A simulation stops between
+    /// events, and the start-up of a framework can be one event. A killed worker leaves no logs.
+    private static final int STOPS_WITHIN = 25;
 
     private final Process process;
     private final Wire.Out jobs;

@@ -15,6 +15,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,8 +125,50 @@ class InterruptTest {
         assertThat(end.said()).noneMatch(line -> line.contains("Exception"));
     }
 
-    /// The command cannot end, since nobody reads the pipe that it writes to, and would wait for
-    /// half a minute.
+    /// `timeout` sends TERM to the whole process group, which includes the worker JVM.
+    @Test
+    @Tag("slow")
+    void aRunOfProgramsKeepsItsLogsWhenItsWorkerIsSignalledToo() throws Exception {
+        Files.writeString(
+                folder.resolve("App.java"),
+                """
+                void main() throws InterruptedException {
+                    IO.println("started");
+                    while (true) {
+                        Thread.sleep(1);
+                    }
+                }
+                """);
+        var scenario =
+                Files.writeString(
+                        folder.resolve("app.yaml"),
+                        """
+                        apiVersion: faultline/v2
+                        name: app
+                        programs:
+                          app: { main: App.java }
+                        phases: { chaos: 10000h }
+                        """);
+        var out = folder.resolve("out");
+        var process = start("run", scenario.toString(), out);
+        try (var said = process.errorReader(StandardCharsets.UTF_8)) {
+            said.lines()
+                    .filter(line -> line.startsWith("{"))
+                    .map(JsonMapper.shared()::readTree)
+                    .filter(progress -> progress.path("virtualTime").asLong(0) > 1_000_000_000L)
+                    .findFirst()
+                    .orElseThrow();
+            process.descendants().forEach(ProcessHandle::destroy);
+            send("TERM", process);
+            var rest = said.lines().toList();
+            assertThat(process.waitFor()).as(String.join("\n", rest)).isEqualTo(TERMINATED);
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(out.resolve("hosts/app.log")).content().contains("started");
+    }
+
+    /// The command cannot end, since nobody reads the pipe that it writes to.
     @Test
     @Tag("slow")
     void theSecondSignalEndsItAtOnce() throws Exception {
