@@ -64,6 +64,7 @@
     <jackson.version>3.2.4</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <json-path.version>2.10.0</json-path.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <spark.version>4.2.1</spark.version>
@@ -116,6 +117,7 @@
 
       <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
+      <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version></dependency>
       <dependency>
         <groupId>com.jayway.jsonpath</groupId>
         <artifactId>json-path</artifactId>

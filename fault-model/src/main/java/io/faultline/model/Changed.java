@@ -32,13 +32,16 @@ public final class Changed {
                             .map(RecordComponent::getType)
                             .toArray(Class<?>[]::new);
             try {
+                var accessors =
+                        Arrays.stream(components)
+                                .map(RecordComponent::getAccessor)
+                                .toArray(Method[]::new);
+                Method.setAccessible(accessors, true);
                 var constructor = type.getDeclaredConstructor(types);
                 constructor.trySetAccessible();
                 return new Shape(
                         Arrays.stream(components).map(RecordComponent::getName).toList(),
-                        Arrays.stream(components)
-                                .map(RecordComponent::getAccessor)
-                                .toArray(Method[]::new),
+                        accessors,
                         constructor);
             } catch (NoSuchMethodException e) {
                 throw new AssertionError("every record has a canonical constructor", e);

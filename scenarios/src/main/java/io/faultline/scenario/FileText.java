@@ -75,8 +75,12 @@ public final class FileText {
             }
             files = files.with("versions", changed);
         }
+        var built =
+                files.get("project").orElse(null) instanceof Mapping project
+                        ? files.with("project", changed(project, "directory", places))
+                        : changed(files, "project", places);
         return changed(
-                changed(changed(files, "classPath", places), "project", places),
+                changed(built, "classPath", places),
                 "main",
                 main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
     }

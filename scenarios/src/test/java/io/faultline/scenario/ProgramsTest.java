@@ -227,7 +227,7 @@ class ProgramsTest {
     void aServiceHasNoCodeOfTheUsersAndASubstituteNoReplicas() {
         refuses(
                 REST + "programs: { zk1: { service: redis, main: A } }",
-                "programs.yaml:5:18: zk1: a service must not have main, arguments, project,"
+                "programs.yaml:5:18: zk1: a service must not have main, arguments, before, project,"
                         + " classPath, libraries or versions; remove them, or remove service");
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> read(REST + "programs: { zk: { service: redis, replicas: 2 } }"))

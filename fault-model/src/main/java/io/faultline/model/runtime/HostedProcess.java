@@ -34,7 +34,6 @@ abstract class HostedProcess extends Guest {
     private ProgramDisk disk;
     private int starts;
 
-    /// Whether it was asked to terminate and has not been restarted yet.
     private boolean isTerminated;
 
     private boolean hasListened;
@@ -63,6 +62,19 @@ abstract class HostedProcess extends Guest {
     ///
     /// @param start 1 for the first time
     abstract void launch(int start);
+
+    /// Whether nothing has to happen before the first start. Otherwise, the subclass calls
+    /// [#scheduleFirstStart] later.
+    @NonEvent
+    boolean mayStart() {
+        return true;
+    }
+
+    /// Whether it was asked to terminate and has not been restarted yet.
+    @NonEvent
+    boolean isTerminated() {
+        return isTerminated;
+    }
 
     /// Asks the running program to stop.
     abstract void terminate();
@@ -109,6 +121,9 @@ abstract class HostedProcess extends Guest {
     /// Starts the program if its node has not crashed since then.
     public void boot(int incarnation) {
         if (!host().isUp() || host().incarnation() != incarnation) {
+            return;
+        }
+        if (starts == 0 && !mayStart()) {
             return;
         }
         if (disk == null && lifetime.folder.isPresent()) {

@@ -33,6 +33,7 @@ import java.util.Optional;
 /// @param fileSystem what a power failure may do to its unsynced changes
 /// @param runEnds when the run ends, if that is known: its threads are checked a last time then
 /// @param versions the other versions to which a restart can switch, by name
+/// @param before the steps that precede its first start
 public record ProcessSpec(
         NodeId node,
         List<Path> classPath,
@@ -49,7 +50,8 @@ public record ProcessSpec(
         List<String> nativeLibraries,
         FileSystemModel fileSystem,
         Optional<Duration> runEnds,
-        Map<String, Executable> versions)
+        Map<String, Executable> versions,
+        InitSteps before)
         implements OwnActor {
 
     public ProcessSpec {
@@ -91,7 +93,8 @@ public record ProcessSpec(
                 List.of(),
                 FileSystemModel.LINUX,
                 Optional.empty(),
-                Map.of());
+                Map.of(),
+                InitSteps.NONE);
     }
 
     /// One whose threads the seed never interrupts, and whose steps take no time.
@@ -138,6 +141,11 @@ public record ProcessSpec(
         var code = versions.get(version);
         return Changed.in(
                 this, "classPath", code.classPath(), "main", code.main(), "launch", code.launch());
+    }
+
+    /// The command of one of its steps.
+    ProcessSpec of(InitSteps.Step step) {
+        return Changed.in(this, "main", step.main().orElse(main), "arguments", step.arguments());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.faultline.report.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// The words of a command, as a POSIX shell reads them.
 public final class ShellWords {
@@ -13,6 +14,11 @@ public final class ShellWords {
     /// A word that a shell reads back as it is, whatever is in it.
     public static String quoted(String word) {
         return word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /// A command that a shell splits into these words.
+    public static String joined(List<String> words) {
+        return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
     }
 
     /// The words of a command that is made of such.

@@ -3,6 +3,8 @@ package io.faultline.scenario.cli;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.init.ProjectScenario;
+import io.faultline.scenario.init.TriedDraft;
+import io.faultline.scenario.program.FirstBuild;
 import io.faultline.scenario.program.Project;
 
 import picocli.CommandLine;
@@ -12,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// `init` in a Maven or Gradle project.
@@ -37,41 +41,57 @@ record FirstProject(Path directory) {
                 .map(FirstProject::new);
     }
 
-    /// Builds the project, writes its scenario, and prints what was found and what is left to do.
+    /// Builds the project, tries and writes its scenario, and prints what was found and what is
+    /// left to do.
     ///
     /// @return false if the project cannot be run, so that nothing was written
     boolean write(Path file, CommandLine command) throws IOException {
         var err = command.getErr();
-        var folder = file.toAbsolutePath().normalize().getParent();
-        ProjectScenario scenario;
+        Consumer<String> progress =
+                line -> {
+                    err.println("faultline: " + Printable.of(line));
+                    err.flush();
+                };
+        var folder =
+                Files.createDirectories(file.toAbsolutePath().normalize().getParent()).toRealPath();
+        TriedDraft draft;
+        Optional<Path> files;
         try {
-            var module =
-                    new Project(directory)
-                            .module(it -> err.println("faultline: " + Printable.of(it)));
-            if (module.mainClasses().isEmpty()) {
-                err.println(
-                        "faultline: the project has no main class, so nothing was written; if its"
-                                + " framework supplies one, package the project and name the jar in"
-                                + " classPath"
+            var build = FirstBuild.of(directory.toRealPath(), progress);
+            if (build.modules().stream().allMatch(module -> module.mainClasses().isEmpty())) {
+                progress.accept(
+                        "the project has no main class, so nothing was written; if its framework"
+                                + " supplies one, package the project and name the jar in classPath"
                                 + MODEL);
                 return false;
             }
-            var place = directory.resolve(directory.toRealPath().relativize(module.directory()));
-            scenario = new ProjectScenario(module, folder.relativize(place.normalize()));
+            var scenario = new ProjectScenario(build.project(), build.modules(), folder);
+            files = scenario.linkFiles();
+            draft = new TriedDraft(scenario, progress);
         } catch (IllegalArgumentException e) {
-            err.println("faultline: " + Printable.of(e.getMessage()));
-            err.println(
-                    "faultline: the project cannot be built, so nothing was written; fix the error,"
-                            + " or set JAVA_HOME to the JDK that the build needs"
+            progress.accept(e.getMessage());
+            progress.accept(
+                    "the project cannot be built, so nothing was written; fix the error, or set"
+                            + " JAVA_HOME to the JDK that the build needs"
                             + MODEL);
             return false;
         }
-        Files.createDirectories(folder);
-        Files.writeString(file, scenario.text(), StandardOpenOption.CREATE_NEW);
+        Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
         var out = command.getOut();
-        scenario.findings().forEach(line -> out.println("found:   " + Printable.of(line)));
-        scenario.assumption().ifPresent(line -> out.println("check:   " + Printable.of(line)));
-        scenario.gaps().forEach(line -> out.println("to do:   " + Printable.of(line)));
+        BiConsumer<String, String> print =
+                (label, line) -> out.println("%-8s %s".formatted(label + ":", Printable.of(line)));
+        draft.findings().forEach(line -> print.accept("found", line));
+        draft.warnings().forEach(line -> print.accept("note", line));
+        draft.gaps().forEach(line -> print.accept("to do", line));
+        var failure = draft.failure(file.toString());
+        if (failure.isPresent()) {
+            print.accept("failed", failure.get());
+            print.accept("logs", "" + draft.writeLogs(Results.folder(draft.name(), "init")));
+        } else if (draft.hasClient()) {
+            print.accept("ready", "without faults, the client's writes succeed and are all listed");
+        }
+        files.ifPresent(
+                links -> print.accept("written", "" + file.resolveSibling(links.getFileName())));
         return true;
     }
 }

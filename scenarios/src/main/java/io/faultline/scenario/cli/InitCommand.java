@@ -28,10 +28,10 @@ import java.util.concurrent.Callable;
         name = "init",
         description = {
             "Writes a ready-to-run scenario. In a Maven or Gradle project, it runs the project with"
-                + " its backing services and a client. Elsewhere, or with --like, --shards,"
-                + " --machines or --zones, it models your system and prompts for any missing"
-                + " options. With --program, writes a directory with an example Java service and"
-                + " client to replace with your code.",
+                + " its backing services and a client, and is tried once without faults. Elsewhere,"
+                + " or with --like, --shards, --machines or --zones, it models your system and"
+                + " prompts for any missing options. With --program, writes a directory with an"
+                + " example Java service and client to replace with your code.",
             "For example: faultline init --like consul --shards 30 --machines 10 --zones 3"
         },
         mixinStandardHelpOptions = true)

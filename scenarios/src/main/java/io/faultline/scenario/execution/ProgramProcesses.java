@@ -5,6 +5,7 @@ import io.faultline.jdk.Platform;
 import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.Executable;
+import io.faultline.model.runtime.InitSteps;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.disk.FileSystemModel;
@@ -100,8 +101,25 @@ record ProgramProcesses(
                         settings.nativeLibraries().orElse(List.of()),
                         programs.fileSystem().orElse(FileSystemModel.LINUX),
                         Optional.of(Duration.ofNanos(phases.end().nanos())),
-                        versions)
+                        versions,
+                        before(host, settings))
                 .named(host);
+    }
+
+    private InitSteps before(String host, ProgramSettings settings) {
+        return settings.before()
+                .map(steps ->
+                        new InitSteps(
+                                Optional.of(new NodeId(replicas(host).getFirst())),
+                                steps.stream()
+                                        .map(it ->
+                                                new InitSteps.Step(
+                                                        it.main(),
+                                                        it.arguments().stream()
+                                                                .map(Literal::text)
+                                                                .toList()))
+                                        .toList()))
+                .orElse(InitSteps.NONE);
     }
 
     private ProgramSettings settings(String host) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,55 +21,150 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The default profile of a project's `application.properties` and `application.yml`. Keys are in
-/// lower case without dashes, as in Spring's relaxed binding.
+/// The effective settings of a service: its configuration files for the active profiles, and its
+/// environment variables. Names are matched as in Spring's relaxed binding.
 final class ApplicationConfig {
 
-    /// In ascending precedence.
-    private static final List<String> FILES =
-            List.of("application.yaml", "application.yml", "application.properties");
+    static final String PROFILES = "spring.profiles.active";
 
+    /// In ascending precedence.
+    private static final List<String> SUFFIXES = List.of(".yaml", ".yml", ".properties");
+
+    private static final String QUARKUS_PROFILE = "%prod.";
     private static final int MAX_DEPTH = 20;
 
+    private final List<Document> documents;
+    private final Map<String, String> environment;
     private final SortedMap<String, Property> properties = new TreeMap<>();
 
     /// @param name as it is written
     private record Property(String name, String value) {}
 
-    /// @param outputs the directories with the project's resources
-    /// @throws IllegalArgumentException if a file is invalid
-    ApplicationConfig(List<Path> outputs) throws IOException {
-        for (var directory : List.of("", "config")) {
-            for (var output : outputs) {
-                for (var name : FILES) {
-                    read(output.resolve(directory).resolve(name));
-                }
-            }
+    /// @param profiles the expression that selects it, such as `dev | !prod`; empty if it always
+    ///   applies
+    private record Document(Optional<String> profiles, Map<String, Property> properties) {
+
+        boolean appliesTo(List<String> active) {
+            return profiles.map(expression ->
+                            Stream.of(expression.split("[,|]"))
+                                    .anyMatch(any ->
+                                            Stream.of(any.split("&"))
+                                                    .map(String::strip)
+                                                    .allMatch(it ->
+                                                            it.startsWith("!")
+                                                                    ? !active.contains(
+                                                                            it.substring(1))
+                                                                    : active.contains(it))))
+                    .orElse(true);
         }
     }
 
-    private void read(Path file) throws IOException {
+    private ApplicationConfig(List<Document> documents, Map<String, String> environment) {
+        this.documents = documents;
+        this.environment = environment;
+        apply(List.of());
+        var active =
+                activeProfiles().stream()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        Stream.of(it),
+                                        list("spring.profiles.group." + it).stream()))
+                        .toList();
+        properties.clear();
+        apply(Stream.concat(list("spring.profiles.include").stream(), active.stream()).toList());
+    }
+
+    private void apply(List<String> active) {
+        documents.stream()
+                .filter(it -> it.profiles.isEmpty())
+                .forEach(it -> properties.putAll(it.properties));
+        documents.stream()
+                .filter(it -> it.profiles.isPresent() && it.appliesTo(active))
+                .forEach(it -> properties.putAll(it.properties));
+        environment.forEach((name, value) -> properties.put(key(name), new Property(name, value)));
+    }
+
+    /// Reads the files of Spring Boot, Micronaut, Quarkus and MicroProfile.
+    ///
+    /// @param resources the directories with the module's resources
+    /// @throws IllegalArgumentException if a file is invalid
+    static ApplicationConfig in(List<Path> resources, Map<String, String> environment)
+            throws IOException {
+        var documents = new ArrayList<Document>();
+        for (var directory : resources) {
+            documents.addAll(
+                    read(
+                            directory.resolve("META-INF/microprofile-config.properties"),
+                            Optional.empty()));
+            var files =
+                    Stream.of(directory, directory.resolve("config"))
+                            .flatMap(it -> DescriptorFiles.in(it, 1).stream())
+                            .toList();
+            for (var suffix : SUFFIXES) {
+                for (var file : files) {
+                    var name = file.getFileName().toString();
+                    if (name.equals("application" + suffix)) {
+                        documents.addAll(read(file, Optional.empty()));
+                    } else if (name.startsWith("application-") && name.endsWith(suffix)) {
+                        documents.addAll(
+                                read(
+                                        file,
+                                        Optional.of(
+                                                name.substring(
+                                                        "application-".length(),
+                                                        name.length() - suffix.length()))));
+                    }
+                }
+            }
+        }
+        return new ApplicationConfig(documents, environment);
+    }
+
+    /// @throws IllegalArgumentException if the file is invalid
+    static ApplicationConfig of(Path file, Map<String, String> environment) throws IOException {
+        return new ApplicationConfig(read(file, Optional.empty()), environment);
+    }
+
+    private static List<Document> read(Path file, Optional<String> profile) throws IOException {
+        var documents = new ArrayList<Document>();
         if (!Files.isRegularFile(file)) {
-            return;
+            return documents;
         }
         try (var in = Files.newInputStream(file)) {
-            for (var document : documents(file, in)) {
+            for (var tree : trees(file, in)) {
                 var flat = new TreeMap<String, Property>();
-                flatten("", document, flat, 0);
-                if (flat.keySet().stream().noneMatch(ApplicationConfig::selectsProfile)) {
-                    properties.putAll(flat);
-                }
+                flatten("", tree, flat, 0);
+                var selector =
+                        Stream.of("spring.config.activate.on-profile", "spring.profiles")
+                                .flatMap(it -> Stream.ofNullable(flat.remove(key(it))))
+                                .map(Property::value)
+                                .findFirst();
+                List.copyOf(flat.values()).stream()
+                        .filter(it -> it.name.startsWith(QUARKUS_PROFILE))
+                        .map(it ->
+                                new Property(it.name.substring(QUARKUS_PROFILE.length()), it.value))
+                        .forEach(it -> flat.put(key(it.name), it));
+                flat.keySet().removeIf(it -> it.startsWith("%"));
+                documents.add(
+                        new Document(
+                                Stream.concat(profile.stream(), selector.stream())
+                                        .reduce((one, other) -> one + " & " + other),
+                                flat));
             }
         } catch (YamlEngineException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the project's %s is invalid: %s"
-                            .formatted(file.getFileName(), e.getMessage().strip()),
-                    e);
+            if (profile.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the project's %s is invalid: %s"
+                                .formatted(file.getFileName(), e.getMessage().strip()),
+                        e);
+            }
         }
+        return documents;
     }
 
-    private static Iterable<Object> documents(Path file, InputStream in) throws IOException {
+    private static Iterable<Object> trees(Path file, InputStream in) throws IOException {
         if (!file.toString().endsWith(".properties")) {
             return new Load(LoadSettings.builder().setLabel("" + file.getFileName()).build())
                     .loadAllFromInputStream(in);
@@ -78,91 +174,110 @@ final class ApplicationConfig {
         return List.of(document);
     }
 
-    private static boolean selectsProfile(String key) {
-        return key.startsWith("spring.config.activate.") || key.equals("spring.profiles");
-    }
-
     private static void flatten(String name, Object value, Map<String, Property> into, int depth) {
         if (value instanceof Map<?, ?> map && depth < MAX_DEPTH) {
             map.forEach((key, below) ->
                     flatten(name.isEmpty() ? "" + key : name + "." + key, below, into, depth + 1));
+        } else if (value instanceof List<?> list && list.stream().anyMatch(Map.class::isInstance)) {
+            for (int i = 0; i < list.size() && depth < MAX_DEPTH; i++) {
+                flatten(name + "[" + i + "]", list.get(i), into, depth + 1);
+            }
         } else if (value instanceof Collection<?> list) {
-            var joined = list.stream().map(String::valueOf).collect(Collectors.joining(","));
-            into.put(key(name), new Property(name, joined));
+            into.put(
+                    key(name),
+                    new Property(
+                            name,
+                            list.stream().map(String::valueOf).collect(Collectors.joining(","))));
         } else if (value != null) {
-            into.put(key(name), new Property(name, value.toString()));
+            into.put(key(name), new Property(name, value.toString().strip()));
         }
     }
 
-    private static String key(String name) {
-        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+    /// A name in lower case, without separators.
+    static String key(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "").replace(".", "");
     }
 
+    /// The same files with another value of an environment variable.
+    ApplicationConfig with(String property, String value) {
+        var changed = new LinkedHashMap<>(environment);
+        changed.put(variable(property), value);
+        return new ApplicationConfig(documents, changed);
+    }
+
+    Map<String, String> environment() {
+        return environment;
+    }
+
+    List<String> activeProfiles() {
+        return list(PROFILES);
+    }
+
+    /// The profiles that have a file or document of their own.
+    List<String> knownProfiles() {
+        return documents.stream()
+                .flatMap(it -> it.profiles.stream())
+                .filter(it -> it.chars().noneMatch(c -> "!&|, ".indexOf(c) >= 0))
+                .distinct()
+                .toList();
+    }
+
+    /// The keys of all settings, as [#key] forms them.
     List<String> keys() {
         return List.copyOf(properties.keySet());
     }
 
-    /// The environment variable that overrides a property.
-    String variable(String name) {
-        return Optional.ofNullable(properties.get(key(name)))
+    /// The name of a setting as it is written.
+    String name(String property) {
+        return Optional.ofNullable(properties.get(key(property)))
                 .map(Property::name)
-                .orElse(name)
+                .orElse(property);
+    }
+
+    /// The environment variable that overrides a setting.
+    String variable(String property) {
+        return name(property)
                 .toUpperCase(Locale.ROOT)
-                .replace('.', '_')
-                .replace('-', '_');
+                .replace("]", "")
+                .replaceAll("[^A-Z0-9]", "_");
     }
 
     /// A value with its placeholders resolved; empty if it is not set or needs the environment.
     Optional<String> get(String name) {
         var missing = new ArrayList<String>();
-        return Optional.ofNullable(properties.get(key(name)))
-                .map(property -> resolve(property.value(), missing, 0))
+        return raw(name)
+                .map(value -> Placeholders.resolve(value, this::raw, missing))
                 .filter(_ -> missing.isEmpty());
+    }
+
+    /// A value in which the missing variables are empty.
+    String partial(String name) {
+        return Placeholders.resolve(raw(name).orElse(""), this::raw, new ArrayList<>());
+    }
+
+    private Optional<String> raw(String name) {
+        return Optional.ofNullable(properties.get(key(name))).map(Property::value);
+    }
+
+    private List<String> list(String name) {
+        return get(name).stream()
+                .flatMap(it -> Stream.of(it.split(",")))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .toList();
     }
 
     /// The environment variables without a default that the configuration needs.
     ///
-    /// @param overridden the variables that replace properties
+    /// @param overridden the keys of the settings that are replaced
     SortedSet<String> required(Collection<String> overridden) {
         var missing = new TreeSet<String>();
         properties.forEach((key, property) -> {
-            if (!overridden.contains(variable(key))) {
-                resolve(property.value(), missing, 0);
+            if (!overridden.contains(key)) {
+                Placeholders.resolve(property.value(), this::raw, missing);
             }
         });
         missing.removeIf(name -> !name.equals(name.toUpperCase(Locale.ROOT)));
         return missing;
-    }
-
-    /// Replaces each `${name}` and `${name:default}`, which may be nested.
-    private String resolve(String text, Collection<String> missing, int depth) {
-        int start = text.indexOf("${");
-        int end = start < 0 ? -1 : closingBrace(text, start);
-        if (end < 0 || depth > MAX_DEPTH) {
-            return text;
-        }
-        var parts = text.substring(start + 2, end).split(":", 2);
-        var value =
-                Optional.ofNullable(properties.get(key(parts[0])))
-                        .map(Property::value)
-                        .or(() -> Optional.of(parts).filter(it -> it.length > 1).map(it -> it[1]));
-        if (value.isEmpty()) {
-            missing.add(parts[0]);
-        }
-        return text.substring(0, start)
-                + resolve(value.orElse(""), missing, depth + 1)
-                + resolve(text.substring(end + 1), missing, depth);
-    }
-
-    private static int closingBrace(String text, int start) {
-        int open = 0;
-        for (int i = start + 1; i < text.length(); i++) {
-            if (text.charAt(i) == '{') {
-                open++;
-            } else if (text.charAt(i) == '}' && --open == 0) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

@@ -2,65 +2,92 @@ package io.faultline.scenario.init;
 
 import io.faultline.scenario.service.ServiceKind;
 
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The services that a project connects to, and the environment variables that point it at their
-/// simulated hosts.
+/// The services that a module connects to, and the settings that point it at their simulated hosts.
 final class BackingServices {
-
-    private static final String DATASOURCE = "spring.datasource.";
 
     /// Client libraries of servers that Faultline does not provide.
     private static final Map<String, String> UNSUPPORTED =
             new TreeMap<>(
                     Map.of(
-                            "mysql-connector-j", "MySQL",
-                            "mariadb-java-client", "MariaDB",
-                            "mssql-jdbc", "SQL Server",
-                            "mongodb-driver-core", "MongoDB",
-                            "amqp-client", "RabbitMQ",
-                            "java-driver-core", "Cassandra",
-                            "elasticsearch-java", "Elasticsearch"));
+                            "mssql-jdbc",
+                            "SQL Server",
+                            "amqp-client",
+                            "RabbitMQ",
+                            "java-driver-core",
+                            "Cassandra",
+                            "elasticsearch-java",
+                            "Elasticsearch"));
+
+    /// The URL, user and password of a framework's default data source, by an artifact that reads
+    /// them.
+    private static final Map<String, List<String>> DATA_SOURCES =
+            new TreeMap<>(
+                    Map.of(
+                            "spring-jdbc",
+                                    List.of(
+                                            "spring.datasource.url",
+                                            "spring.datasource.username",
+                                            "spring.datasource.password"),
+                            "quarkus-agroal",
+                                    List.of(
+                                            "quarkus.datasource.jdbc.url",
+                                            "quarkus.datasource.username",
+                                            "quarkus.datasource.password"),
+                            "micronaut-jdbc",
+                                    List.of(
+                                            "datasources.default.url",
+                                            "datasources.default.username",
+                                            "datasources.default.password")));
 
     /// The name of each service's host.
     final Map<ServiceKind, String> hosts = new EnumMap<>(ServiceKind.class);
 
-    final Map<String, String> environment = new LinkedHashMap<>();
+    /// The new values of settings, by their names.
+    final Map<String, String> overrides = new LinkedHashMap<>();
 
     private final List<String> gaps = new ArrayList<>();
-
-    private final List<String> jars;
+    private final Dependencies dependencies;
     private final ApplicationConfig config;
+    private final Function<ServiceKind, String> hostnames;
+    private Optional<Database> database = Optional.empty();
 
-    BackingServices(List<Path> dependencies, ApplicationConfig config) {
-        this.jars = dependencies.stream().map(jar -> jar.getFileName().toString()).toList();
+    /// The relational database of the module.
+    record Database(SqlDialect dialect, String host, String name) {}
+
+    BackingServices(
+            Dependencies dependencies,
+            ApplicationConfig config,
+            Function<ServiceKind, String> hostnames) {
+        this.dependencies = dependencies;
         this.config = config;
-        if (has("postgresql", "r2dbc-postgresql")) {
-            postgres();
-        }
-        if (has("lettuce-core", "jedis", "redisson")) {
-            redis();
-        }
-        if (has("kafka-clients")) {
-            kafka();
-        }
-        if (has("zookeeper")) {
-            zooKeeper();
-        }
+        this.hostnames = hostnames;
+        sql();
+        connect(
+                ServiceKind.REDIS,
+                this::redis,
+                "lettuce-core",
+                "jedis",
+                "redisson",
+                "vertx-redis-client");
+        connect(ServiceKind.MONGODB, this::mongoDb, "mongodb-driver-core");
+        connect(ServiceKind.KAFKA, this::kafka, "kafka-clients");
+        connect(ServiceKind.ZOOKEEPER, this::zooKeeper, "zookeeper");
         UNSUPPORTED.forEach((jar, name) -> {
-            if (has(jar)) {
+            if (dependencies.has(jar)) {
                 gaps.add(
                         "the project has a %s client, but there is no such service; add a JVM server under programs, or disable the client"
                                 .formatted(name));
@@ -68,134 +95,199 @@ final class BackingServices {
         });
     }
 
+    /// The settings with the Spring profile whose database Faultline can run, if the active ones
+    /// have none.
+    static ApplicationConfig withServerProfile(
+            Dependencies dependencies, ApplicationConfig config) {
+        var dialects = SqlDialect.available(dependencies);
+        if (!dependencies.has("spring-boot")
+                || dialects.stream().anyMatch(it -> !urls(config, it).isEmpty())) {
+            return config;
+        }
+        var url = DATA_SOURCES.get("spring-jdbc").getFirst();
+        var withoutProfile = config.with(ApplicationConfig.PROFILES, "").get(url);
+        var kept =
+                config.activeProfiles().stream()
+                        .filter(it ->
+                                config.with(ApplicationConfig.PROFILES, it)
+                                        .get(url)
+                                        .equals(withoutProfile))
+                        .toList();
+        return dialects.stream()
+                .flatMap(dialect ->
+                        config.knownProfiles().stream()
+                                .sorted(Comparator.comparing(it -> it.contains("test")))
+                                .map(profile ->
+                                        config.with(
+                                                ApplicationConfig.PROFILES,
+                                                Stream.concat(Stream.of(profile), kept.stream())
+                                                        .collect(Collectors.joining(","))))
+                                .filter(it -> !urls(it, dialect).isEmpty()))
+                .findFirst()
+                .orElse(config);
+    }
+
+    private static List<String> urls(ApplicationConfig config, SqlDialect dialect) {
+        return config.keys().stream().filter(key -> dialect.matches(config.partial(key))).toList();
+    }
+
+    Optional<Database> database() {
+        return database;
+    }
+
+    /// The Kafka topics that the configuration names.
+    List<String> topics() {
+        return keys(it ->
+                        hosts.containsKey(ServiceKind.KAFKA)
+                                && (it.endsWith("topic") || it.endsWith("topicname")))
+                .stream()
+                .flatMap(it -> config.get(it).stream())
+                .distinct()
+                .toList();
+    }
+
     /// What the user has to complete.
     List<String> gaps() {
         var unset =
-                config.required(environment.keySet()).stream()
-                        .filter(name -> !environment.containsKey(name));
+                config
+                        .required(overrides.keySet().stream().map(ApplicationConfig::key).toList())
+                        .stream();
         return Stream.concat(
                         gaps.stream(),
                         unset.map("set %s under environment; it has no default"::formatted))
                 .toList();
     }
 
-    /// Whether the project depends on one of these artifacts.
-    boolean has(String... artifacts) {
-        return Stream.of(artifacts).anyMatch(artifact -> version(artifact).isPresent());
+    /// A driver that no URL names is an unused alternative, unless it is the first one and no URL
+    /// names any.
+    private void sql() {
+        var dialects = SqlDialect.available(dependencies);
+        var named = dialects.stream().filter(it -> !urls(config, it).isEmpty()).findFirst();
+        named.or(() -> dialects.stream().findFirst())
+                .ifPresent(dialect ->
+                        connect(
+                                dialect.service,
+                                host -> {
+                                    var keys = urls(config, dialect);
+                                    keys.forEach(key ->
+                                            set(key, dialect.onHost(config.partial(key), host)));
+                                    var url =
+                                            keys.stream()
+                                                    .map(config::partial)
+                                                    .findFirst()
+                                                    .orElse("jdbc:" + dialect.scheme + ":");
+                                    database =
+                                            Optional.of(
+                                                    new Database(
+                                                            dialect, host, dialect.database(url)));
+                                    DATA_SOURCES.forEach((artifact, names) -> {
+                                        if (dependencies.has(artifact)
+                                                && dependencies.readsEnvironment()) {
+                                            if (keys.isEmpty()) {
+                                                set(names.getFirst(), dialect.onHost(url, host));
+                                            }
+                                            names.stream()
+                                                    .skip(1)
+                                                    .filter(key -> config.get(key).isEmpty())
+                                                    .forEach(key -> set(key, dialect.superuser));
+                                        }
+                                    });
+                                }));
     }
 
-    private Optional<String> version(String artifact) {
-        return jars.stream()
-                .filter(jar -> jar.startsWith(artifact + "-"))
-                .map(jar -> jar.substring(artifact.length() + 1))
-                .filter(rest -> !rest.isEmpty() && Character.isDigit(rest.charAt(0)))
-                .findFirst();
-    }
-
-    private boolean isSpringBoot() {
-        return has("spring-boot");
-    }
-
-    private void postgres() {
-        int before = environment.size();
-        for (var key : config.keys()) {
-            config.get(key)
-                    .filter(it ->
-                            it.startsWith("jdbc:postgresql:") || it.startsWith("r2dbc:postgres"))
-                    .ifPresent(url -> set(key, databaseUrl(url)));
-        }
-        if (isSpringBoot() && has("spring-jdbc")) {
-            if (environment.size() == before) {
-                set(DATASOURCE + "url", databaseUrl("jdbc:postgresql:postgres"));
-            }
-            Stream.of(DATASOURCE + "username", DATASOURCE + "password")
-                    .filter(key -> config.get(key).isEmpty())
-                    .forEach(key -> set(key, "postgres"));
-        }
-        add(ServiceKind.POSTGRES, "db", before);
-    }
-
-    /// A URL with the simulated host. It keeps the database and all parameters but those of TLS.
-    private static String databaseUrl(String url) {
-        var api = url.substring(0, url.indexOf(':') + 1);
-        var base = api + "postgresql://db:" + ServiceKind.POSTGRES.port();
-        try {
-            var uri = new URI(url.substring(api.length()));
-            if (uri.isOpaque()) {
-                return base + "/" + uri.getRawSchemeSpecificPart();
-            }
-            var query =
-                    Stream.ofNullable(uri.getRawQuery())
-                            .flatMap(it -> Stream.of(it.split("&")))
-                            .filter(parameter -> !parameter.startsWith("ssl"))
-                            .collect(Collectors.joining("&"));
-            return base + uri.getRawPath() + (query.isEmpty() ? "" : "?" + query);
-        } catch (URISyntaxException _) {
-            return base + "/postgres";
-        }
-    }
-
-    private void redis() {
-        int before = environment.size();
+    private void redis(String host) {
         var port = Integer.toString(ServiceKind.REDIS.port());
+        boolean hasAddress = false;
         for (var key : keys(it -> it.contains("redis"))) {
-            var value = config.get(key);
-            if (key.endsWith("host")) {
-                set(key, "cache");
-            } else if (key.endsWith(".port") && !value.equals(Optional.of(port))) {
+            if (key.endsWith("port") && !config.get(key).equals(Optional.of(port))) {
                 set(key, port);
-            } else if (key.endsWith("url") || key.endsWith("uri")) {
-                set(key, "redis://cache:" + port);
+            } else if (Stream.of("host", "hosts", "url", "uri").anyMatch(key::endsWith)) {
+                set(key, key.endsWith("host") ? host : "redis://" + host + ":" + port);
+                hasAddress = true;
             }
         }
-        if (isSpringBoot()
-                && has("spring-data-redis")
-                && environment.values().stream().noneMatch(it -> it.contains("cache"))) {
-            boolean isBoot2 = version("spring-boot").orElseThrow().startsWith("2.");
-            set(isBoot2 ? "spring.redis.host" : "spring.data.redis.host", "cache");
+        if (!hasAddress && dependencies.has("spring-data-redis")) {
+            dependencies
+                    .version("spring-boot")
+                    .ifPresent(version ->
+                            set(
+                                    version.startsWith("2.")
+                                            ? "spring.redis.host"
+                                            : "spring.data.redis.host",
+                                    host));
         }
-        add(ServiceKind.REDIS, "cache", before);
     }
 
-    private void kafka() {
-        int before = environment.size();
-        var address = "events:" + ServiceKind.KAFKA.port();
-        keys(it ->
-                        it.replace(".", "").endsWith("bootstrapservers")
-                                || it.endsWith("kafka.binder.brokers"))
+    /// The simulated server has no accounts, so the URL loses its credentials.
+    private void mongoDb(String host) {
+        var keys = keys(it -> config.partial(it).startsWith("mongodb"));
+        keys.removeIf(key -> !config.partial(key).contains("://"));
+        for (var key : keys) {
+            var parts = config.partial(key).split("\\?")[0].split("/");
+            set(key, "mongodb://" + host + "/" + (parts.length > 3 ? parts[3] : "test"));
+        }
+        if (keys.isEmpty() && dependencies.has("spring-data-mongodb")) {
+            dependencies
+                    .version("spring-boot")
+                    .ifPresent(version ->
+                            set(
+                                    version.compareTo("4") < 0
+                                            ? "spring.data.mongodb.host"
+                                            : "spring.mongodb.host",
+                                    host));
+        }
+    }
+
+    private void kafka(String host) {
+        var address = host + ":" + ServiceKind.KAFKA.port();
+        keys(it -> it.endsWith("bootstrapservers") || it.endsWith("kafkabinderbrokers"))
                 .forEach(key -> set(key, address));
-        if (isSpringBoot() && has("spring-kafka")) {
+        if (dependencies.has("spring-boot") && dependencies.has("spring-kafka")) {
             set("spring.kafka.bootstrap-servers", address);
+        } else if (dependencies.has("quarkus-kafka-client", "micronaut-kafka")) {
+            set("kafka.bootstrap.servers", address);
         }
-        add(ServiceKind.KAFKA, "events", before);
     }
 
-    private void zooKeeper() {
-        int before = environment.size();
-        var address = "zk:" + ServiceKind.ZOOKEEPER.port();
+    private void zooKeeper(String host) {
+        var address = host + ":" + ServiceKind.ZOOKEEPER.port();
         keys(it ->
                         it.contains("zookeeper")
                                 && (it.endsWith("connectstring") || it.endsWith("connect")))
                 .forEach(key -> set(key, address));
-        if (has("spring-cloud-zookeeper-core")) {
+        if (dependencies.has("spring-cloud-zookeeper-core")) {
             set("spring.cloud.zookeeper.connect-string", address);
         }
-        add(ServiceKind.ZOOKEEPER, "zk", before);
     }
 
     private List<String> keys(Predicate<String> wanted) {
-        return config.keys().stream().filter(wanted).toList();
+        return config.keys().stream()
+                .filter(wanted)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     void set(String property, String value) {
-        environment.put(config.variable(property), value);
+        overrides.put(config.name(property), value);
     }
 
-    /// Only a framework is known to read the environment instead of the configuration file.
-    private void add(ServiceKind service, String host, int variablesBefore) {
+    /// Adds a service, unless artifacts are given and the module has none of them.
+    ///
+    /// @param configure sets the settings for the service's host
+    private void connect(ServiceKind service, Consumer<String> configure, String... artifacts) {
+        if (artifacts.length > 0 && !dependencies.has(artifacts)) {
+            return;
+        }
+        int before = overrides.size();
+        var host = hostnames.apply(service);
         hosts.put(service, host);
-        if (environment.size() == variablesBefore
-                || !has("spring-boot", "micronaut-core", "smallrye-config")) {
+        configure.accept(host);
+        boolean isInEnvironment =
+                config.environment().values().stream()
+                        .anyMatch(it -> List.of(it.split("[/:@,]")).contains(host));
+        if (!isInEnvironment
+                && (overrides.size() == before
+                        || !dependencies.readsEnvironment()
+                                && !dependencies.has("dropwizard-core"))) {
             gaps.add(
                     "make the program connect to %s:%s, through its environment, properties or arguments"
                             .formatted(host, service.port()));

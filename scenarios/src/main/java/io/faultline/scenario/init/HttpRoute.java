@@ -1,23 +1,42 @@
 package io.faultline.scenario.init;
 
-import java.lang.classfile.Signature;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// An HTTP endpoint of a controller.
+/// An HTTP endpoint of a service.
 ///
 /// @param method `GET` or `POST`
-/// @param headers the request headers that it reads
-/// @param parameters the query parameters that it reads
-/// @param body the type of the request body
-/// @param result the type that it returns
+/// @param headers the request headers that it needs
+/// @param parameters the query parameters that it needs
+/// @param options its optional query parameters
 record HttpRoute(
         String method,
         String path,
         List<String> headers,
         List<String> parameters,
-        Optional<Signature> body,
-        Signature result) {
+        List<String> options,
+        Optional<JsonType> body,
+        JsonType result) {
+
+    boolean isPost() {
+        return method.equals("POST");
+    }
+
+    /// The last segment of its path, in lower case.
+    String noun() {
+        return path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    /// Joins parts of a path, whatever slashes they begin or end with.
+    static String join(String... parts) {
+        return Stream.of(parts)
+                .flatMap(it -> Stream.of(it.split("/")))
+                .filter(segment -> !segment.isEmpty())
+                .collect(Collectors.joining("/", "/", ""));
+    }
 
     @Override
     public String toString() {

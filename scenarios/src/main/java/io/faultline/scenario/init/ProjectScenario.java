@@ -1,161 +1,293 @@
 package io.faultline.scenario.init;
 
-import io.faultline.model.Kind;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.program.Project;
 import io.faultline.scenario.program.ProjectModule;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A scenario for a compiled project: its replicas, its backing services, a client and random
-/// faults.
+/// A scenario for a built project: a program for each service in it, their backing services, a
+/// client and random faults.
 public final class ProjectScenario {
 
-    private static final int DEFAULT_PORT = 8080;
+    /// The directory beside the scenario that links to the files of programs.
+    private static final String FILES = "faultline-files";
+
     private static final int MAX_NAME = 40;
-    private static final String CLIENT = "client";
 
-    private static final List<String> PORTS =
-            List.of("server.port", "micronaut.server.port", "quarkus.http.port");
-    private static final List<String> PREFIXES =
-            List.of(
-                    "server.servlet.context-path",
-                    "spring.mvc.servlet.path",
-                    "spring.webflux.base-path");
+    private static final Map<ServiceKind, String> HOSTS =
+            Map.of(
+                    ServiceKind.POSTGRES,
+                    "db",
+                    ServiceKind.MARIADB,
+                    "mariadb",
+                    ServiceKind.MONGODB,
+                    "mongodb",
+                    ServiceKind.REDIS,
+                    "cache",
+                    ServiceKind.KAFKA,
+                    "events",
+                    ServiceKind.ZOOKEEPER,
+                    "zk");
 
-    /// Names that a program cannot have, or that the scenario gives to other hosts.
+    /// Names that a program cannot have, besides those of the backing services.
     private static final List<String> RESERVED =
-            List.of("db", "cache", "events", "zk", CLIENT, "coordinator", "libraries");
+            List.of(ClientDraft.NAME, "coordinator", "libraries");
 
-    private final ProjectModule module;
-    private final String project;
-    private final String name;
-    private final ApplicationConfig config;
-    private final BackingServices services;
-    private final Optional<Integer> port;
-    private final List<HttpRoute> routes;
-    private final Optional<ClientDraft> client;
+    private final Project project;
+    private final Path folder;
+    private final ComposeFile compose;
+    private final List<ProgramDraft> programs = new ArrayList<>();
 
-    /// @param module one with a main class
-    /// @param project the project's directory, relative to the scenario file
+    /// The choices that the project does not determine.
+    ///
+    /// @param isReplicated whether the program runs on two hosts
+    record Choice(Optional<ClientDraft> client, boolean isReplicated) {}
+
+    /// @param modules those of the build; at least one has a main class
+    /// @param folder the real path of the directory of the scenario file
     /// @throws IllegalArgumentException if the project's configuration is invalid
-    public ProjectScenario(ProjectModule module, Path project) throws IOException {
-        this.module = module;
-        this.project = project.toString().isEmpty() ? "." : project.toString();
-        this.name = hostname(module.directory());
-        this.config = new ApplicationConfig(module.outputs());
-        this.services = new BackingServices(module.dependencies(), config);
-        this.port = port();
-        var controllers = new Controllers(module.outputs());
-        this.routes = controllers.routes();
-        this.client =
-                ClientDraft.of(controllers).stream()
-                        .min(Comparator.comparing(draft -> draft.gaps.size()));
+    public ProjectScenario(Project project, List<ProjectModule> modules, Path folder)
+            throws IOException {
+        this.project = project;
+        this.folder = folder;
+        var directory = Path.of(project.directory());
+        var services = services(directory, modules);
+        var parent = directory.getParent();
+        var above =
+                Stream.ofNullable(parent)
+                        .filter(Project::isIn)
+                        .flatMap(it ->
+                                DescriptorFiles.compose(it).stream()
+                                        .filter(file -> file.getParent().equals(it)));
+        this.compose =
+                ComposeFile.read(
+                        Stream.concat(DescriptorFiles.compose(directory).stream(), above).toList());
+        var containers = new ArrayList<Optional<ComposeFile.Service>>();
+        for (var module : services) {
+            var application =
+                    ApplicationConfig.in(module.outputs(), Map.of()).get("spring.application.name");
+            containers.add(
+                    compose.running(
+                            module.directory(),
+                            Stream.concat(
+                                            Stream.of("" + module.directory().getFileName()),
+                                            application.stream())
+                                    .toList()));
+        }
+        // The environment of a container names other hosts as Compose does.
+        boolean keepsNames = containers.stream().anyMatch(Optional::isPresent);
+        Function<ServiceKind, String> hostnames =
+                kind ->
+                        compose.providing(kind)
+                                .filter(_ -> keepsNames)
+                                .map(it -> hostname(it.name()))
+                                .filter(it -> !it.isEmpty())
+                                .orElse(HOSTS.get(kind));
+        for (int i = 0; i < services.size(); i++) {
+            var module = services.get(i);
+            var name =
+                    hostname(
+                            containers
+                                    .get(i)
+                                    .filter(_ -> services.size() > 1)
+                                    .map(ComposeFile.Service::name)
+                                    .orElse("" + module.directory().getFileName()));
+            var taken =
+                    Stream.of(
+                                    RESERVED.stream(),
+                                    HOSTS.keySet().stream().map(hostnames),
+                                    programs.stream().map(it -> it.name))
+                            .flatMap(it -> it)
+                            .toList();
+            var documents =
+                    DescriptorFiles.openApi(services.size() == 1 ? directory : module.directory());
+            programs.add(
+                    new ProgramDraft(
+                            name.isEmpty() || taken.contains(name)
+                                    ? "app" + (i == 0 ? "" : "-" + (i + 1))
+                                    : name,
+                            module,
+                            containers.get(i),
+                            hostnames,
+                            documents));
+        }
+        programs.forEach(program -> program.connectTo(programs));
     }
 
-    private static String hostname(Path directory) {
+    /// The modules to run: the project itself if it has a main class, or else those that are
+    /// services.
+    private static List<ProjectModule> services(Path directory, List<ProjectModule> modules) {
+        var runnable = modules.stream().filter(it -> !it.mainClasses().isEmpty()).toList();
+        return Stream.<Predicate<ProjectModule>>of(
+                        it -> it.directory().equals(directory),
+                        it -> Dependencies.of(it).isService(),
+                        _ -> true)
+                .map(wanted -> runnable.stream().filter(wanted).toList())
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Empty if there is no such name.
+    private static String hostname(String text) {
         var name =
-                String.valueOf(directory.getFileName())
-                        .toLowerCase(Locale.ROOT)
+                text.toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^[^a-z]+|-$", "");
-        return name.isEmpty() || name.length() > MAX_NAME || RESERVED.contains(name) ? "app" : name;
+        return name.length() > MAX_NAME ? "" : name;
     }
 
-    /// A random port, or one from the environment, is replaced by the default.
-    private Optional<Integer> port() {
-        var key = PORTS.stream().filter(config.keys()::contains).findFirst();
-        var given =
-                key.flatMap(config::get)
-                        .map(String::strip)
-                        .filter(it -> it.matches("[1-9][0-9]{0,4}"))
-                        .map(Integer::valueOf);
-        if (key.isPresent() && given.isEmpty()) {
-            services.set(key.get(), Integer.toString(DEFAULT_PORT));
+    String name() {
+        return programs.size() == 1
+                ? programs.getFirst().name
+                : Optional.of(hostname("" + Path.of(project.directory()).getFileName()))
+                        .filter(it -> !it.isEmpty())
+                        .orElse("app");
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    List<ClientDraft> clients() {
+        return ClientDraft.of(programs);
+    }
+
+    /// Replicas share data only through a backing service. Other programs would need a load
+    /// balancer to reach them.
+    boolean canBeReplicated() {
+        return programs.size() == 1 && !programs.getFirst().services.hosts.isEmpty();
+    }
+
+    /// Whether services find each other through Eureka, whose caches take minutes to fill.
+    boolean isSlowToConnect() {
+        return programs.stream().anyMatch(it -> it.dependencies.has("eureka-client"));
+    }
+
+    /// Links the files of the programs into a directory beside the scenario, so that runs get their
+    /// current content.
+    ///
+    /// @return the directory, if a program has files
+    public Optional<Path> linkFiles() throws IOException {
+        for (var program : programs) {
+            for (var file : program.files().entrySet()) {
+                var link = folder.resolve(FILES).resolve(program.name).resolve(file.getKey());
+                if (Files.notExists(link, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.createSymbolicLink(
+                            link,
+                            Files.createDirectories(link.getParent()).relativize(file.getValue()));
+                }
+            }
         }
-        boolean hasServer =
-                key.isPresent()
-                        || services.has("spring-webmvc", "spring-webflux", "spring-boot-jersey");
-        return given.or(() -> Optional.of(DEFAULT_PORT).filter(_ -> hasServer));
+        return Optional.of(folder.resolve(FILES))
+                .filter(_ -> programs.stream().anyMatch(it -> !it.files().isEmpty()));
     }
 
     /// What was found in the project, one line each.
-    public List<String> findings() {
+    List<String> findings(Choice choice) {
         var lines = new ArrayList<String>();
-        lines.add("main class " + module.mainClasses().getFirst());
-        port.ifPresent(it -> lines.add("port " + it));
-        services.hosts.forEach(
-                (service, host) -> lines.add(Kind.name(service) + ", as host " + host));
-        client.ifPresent(it -> lines.add("routes " + it.write + " and " + it.list));
+        programs.forEach(it -> lines.addAll(it.findings(folder)));
+        hosts().forEach((service, host) ->
+                lines.add(host + ": " + io.faultline.model.Kind.name(service)));
+        choice.client.ifPresent(it -> lines.addAll(it.findings()));
         return lines;
     }
 
+    /// What limits the meaning of a search, one line each.
+    List<String> warnings() {
+        var mySql =
+                programs.stream()
+                        .flatMap(it -> it.services.database().stream())
+                        .filter(it -> it.dialect() == SqlDialect.MYSQL)
+                        .limit(1)
+                        .map(it -> it.host() + " runs MariaDB in place of MySQL");
+        return Stream.concat(programs.stream().flatMap(it -> it.warnings().stream()), mySql)
+                .toList();
+    }
+
     /// What the user has to complete, one line each.
-    public List<String> gaps() {
-        var gaps = new ArrayList<>(services.gaps());
-        if (module.mainClasses().size() > 1) {
-            gaps.add("check main; the candidates are " + String.join(", ", module.mainClasses()));
-        }
-        if (port.isEmpty()) {
-            gaps.add("set the client's port; the configuration names none");
-        }
-        client.ifPresentOrElse(
-                it -> gaps.addAll(it.gaps),
-                () ->
-                        gaps.add(
-                                "give the client a request that stores $id (write) and one that"
-                                        + " returns all stored ids (list); "
-                                        + knownRoutes()));
-        if (services.has("spring-security-web")) {
-            gaps.add("add credentials to the client's headers; the project uses Spring Security");
-        }
-        if (!hasClient()) {
+    List<String> gaps(Choice choice) {
+        var gaps =
+                programs.stream()
+                        .flatMap(it -> it.gaps().stream())
+                        .distinct()
+                        .collect(Collectors.toCollection(ArrayList::new));
+        if (choice.client.isEmpty()) {
+            if (programs.stream().allMatch(it -> it.port.isEmpty())) {
+                gaps.add("set the client's port; the configuration names none");
+            }
+            gaps.add(
+                    "give the client a request that stores $id (write) and one that returns all"
+                            + " stored ids (list); "
+                            + knownRoutes());
             gaps.add("then uncomment clients and expect; until then, no data is checked");
+        } else if (choice.client.get().login(ClientDraft.NAME).needsAccount()) {
+            gaps.add("put the name and password of an existing account into the client's setup");
         }
         return gaps;
     }
 
     private String knownRoutes() {
-        return routes.isEmpty()
-                ? "no Spring or JAX-RS routes were found"
-                : routes.stream()
+        var routes =
+                programs.stream()
+                        .flatMap(it -> it.api.routes().stream())
                         .map(HttpRoute::toString)
                         .limit(10)
-                        .collect(Collectors.joining(", ", "the routes include ", ""));
+                        .toList();
+        return routes.isEmpty()
+                ? "no routes were found in annotations or an OpenAPI document"
+                : "the routes include " + String.join(", ", routes);
     }
 
-    /// What the client assumes but the code does not reveal.
-    public Optional<String> assumption() {
-        return client.filter(_ -> hasClient()).map(ClientDraft::assumption);
-    }
-
-    private boolean hasClient() {
-        return port.isPresent() && client.filter(it -> it.gaps.isEmpty()).isPresent();
-    }
-
-    /// The scenario file. A client that is incomplete is written as a comment.
-    public String text() {
+    /// The scenario file. Without a client, it has an example of one as a comment.
+    String text(Choice choice) {
+        var clients =
+                clients(
+                        Map.of(
+                                ClientDraft.NAME,
+                                choice.client
+                                        .map(it -> it.settings(ClientDraft.NAME))
+                                        .orElseGet(this::exampleClient)));
+        if (isSlowToConnect()) {
+            clients.put("readyWithin", DraftRun.SLOW_START);
+        }
         var checks =
                 yaml(
-                        "clients", map(CLIENT, clientSettings()),
-                        "expect", map("always", List.of("exactly-once")));
-        return Stream.concat(gaps().stream().map(gap -> "To do: " + gap), assumption().stream())
+                        "clients",
+                        clients,
+                        "expect",
+                        map(
+                                "always",
+                                List.of(
+                                        choice.client
+                                                .map(it -> it.workload().check())
+                                                .orElse("exactly-once"))));
+        return Stream.concat(
+                                gaps(choice).stream().map("To do: "::concat),
+                                warnings().stream().map("Note: "::concat))
                         .map(YamlWriter::comment)
                         .collect(Collectors.joining())
-                + yaml("apiVersion", Scenario.API_VERSION, "name", name, "programs", programs())
-                + (hasClient()
+                + system(choice.isReplicated)
+                + (choice.client.isPresent()
                         ? checks
                         : checks.lines().map(YamlWriter::comment).collect(Collectors.joining())
                                 + yaml(
@@ -164,70 +296,78 @@ public final class ProjectScenario {
                 + yaml("swarm", map("faults", 6));
     }
 
-    /// Replicas share data only through a backing service.
-    private Map<String, Object> programs() {
-        var program = map("project", escaped(project));
-        if (module.mainClasses().size() > 1) {
-            program.put("main", escaped(module.mainClasses().getFirst()));
-        }
-        if (!services.hosts.isEmpty()) {
-            program.put("replicas", 2);
-        }
-        program.put("restartAfter", "1s");
-        if (!services.environment.isEmpty()) {
-            var environment = new LinkedHashMap<>(services.environment);
-            environment.replaceAll((_, value) -> escaped(value));
-            program.put("environment", environment);
-        }
-        var programs = map(name, program);
-        services.hosts.forEach((service, host) -> programs.put(host, map("service", service)));
-        return programs;
+    private static Map<String, Object> clients(Map<String, Object> named) {
+        return new LinkedHashMap<>(named);
     }
 
-    private Map<String, Object> clientSettings() {
-        int retries = client.filter(ClientDraft::isIdempotent).isPresent() ? 2 : 0;
-        var http =
+    private Map<String, Object> exampleClient() {
+        var program = programs.getFirst();
+        return map(
+                "http",
                 map(
                         "hosts",
-                        List.of(name),
+                        List.of(program.name),
                         "port",
-                        port.orElse(DEFAULT_PORT),
+                        program.port.orElse(ProgramDraft.DEFAULT_PORT),
                         "timeout",
                         "2s",
                         "retries",
-                        retries);
-        var prefix =
-                PREFIXES.stream()
-                        .flatMap(key -> config.get(key).stream())
-                        .map(path ->
-                                path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
-                        .collect(Collectors.joining());
-        var settings = map("http", http);
-        settings.putAll(
-                client.map(it -> it.requests(prefix))
-                        .orElse(
-                                map(
-                                        "write",
-                                                map(
-                                                        "post",
-                                                        "/PATH",
-                                                        "json",
-                                                        map("key", ClientDraft.ID)),
-                                        "list", map("get", "/PATH", "ids", "$[*].key"))));
-        return settings;
+                        0),
+                "write",
+                map("post", "/PATH", "json", map("key", SampleRequest.ID)),
+                "list",
+                map("get", "/PATH", "ids", "$[*].key"));
     }
 
-    /// A dollar sign would begin a parameter.
-    private static String escaped(String text) {
-        return text.replace("$", "$$");
+    /// The part of the scenario that does not depend on the client.
+    String system(boolean isReplicated) {
+        var all = new LinkedHashMap<String, Object>();
+        for (var program : programs) {
+            var settings = map("project", project(program.module));
+            if (isReplicated) {
+                settings.put("replicas", 2);
+            }
+            settings.putAll(program.settings());
+            if (!program.files().isEmpty()) {
+                settings.put("files", FILES + "/" + program.name);
+            }
+            all.put(program.name, settings);
+        }
+        hosts().forEach((service, host) -> {
+            var settings = map("service", service);
+            compose.providing(service)
+                    .map(ComposeFile.Service::initScripts)
+                    .filter(it -> it.size() == 1 && service != ServiceKind.MONGODB)
+                    .ifPresent(scripts ->
+                            settings.put("server", map("init", relative(scripts.getFirst()))));
+            all.put(host, settings);
+        });
+        return yaml("apiVersion", Scenario.API_VERSION, "name", name(), "programs", all);
     }
 
-    private static String yaml(Object... entries) {
+    private Object project(ProjectModule module) {
+        var settings = map("directory", relative(module.directory()));
+        project.arguments().ifPresent(it -> settings.put("arguments", it));
+        project.jdk().ifPresent(it -> settings.put("jdk", it));
+        return settings.size() == 1 ? settings.get("directory") : settings;
+    }
+
+    private String relative(Path path) {
+        return path.equals(folder) ? "." : ProgramDraft.escaped(folder.relativize(path).toString());
+    }
+
+    private Map<ServiceKind, String> hosts() {
+        var hosts = new EnumMap<ServiceKind, String>(ServiceKind.class);
+        programs.forEach(it -> hosts.putAll(it.services.hosts));
+        return hosts;
+    }
+
+    static String yaml(Object... entries) {
         return YamlWriter.write((Mapping) Unbinder.any(map(entries)));
     }
 
     /// @param entries keys, each followed by its value
-    private static Map<String, Object> map(Object... entries) {
+    static Map<String, Object> map(Object... entries) {
         var map = new LinkedHashMap<String, Object>();
         for (int i = 0; i < entries.length; i += 2) {
             map.put((String) entries[i], entries[i + 1]);

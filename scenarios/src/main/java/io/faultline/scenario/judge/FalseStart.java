@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -105,6 +106,21 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
         }
         failed.keySet().removeAll(running);
         return List.copyOf(failed.values());
+    }
+
+    /// The innermost cause of the last exception that some hosts have printed before an index of
+    /// the trace.
+    public static Optional<String> lastException(Trace trace, Predicate<String> hosts, int before) {
+        var last = Optional.<String>empty();
+        for (var entry : trace.only(Printed.class)) {
+            var line = ((Printed) entry.what()).line();
+            if (entry.index() < before
+                    && hosts.test(entry.actor())
+                    && EXCEPTION.matcher(line).matches()) {
+                last = Optional.of(Printable.of(line));
+            }
+        }
+        return last;
     }
 
     private static boolean isSentence(String line) {

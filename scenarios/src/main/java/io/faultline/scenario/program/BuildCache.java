@@ -32,7 +32,8 @@ final class BuildCache {
     BuildCache(ProjectBuild build, Consumer<String> progress) {
         this.build = build;
         this.progress = progress;
-        this.kind = "" + CacheEntry.of("build", "" + build.directory).directory().getFileName();
+        var identity = build.directory + (build.arguments.isEmpty() ? "" : "" + build.arguments);
+        this.kind = "" + CacheEntry.of("build", identity).directory().getFileName();
     }
 
     /// Whether the user asks for a build, whatever the cache holds.

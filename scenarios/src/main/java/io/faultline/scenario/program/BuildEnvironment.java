@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,13 @@ record BuildEnvironment(Map<String, String> variables) {
 
     static BuildEnvironment current() {
         return new BuildEnvironment(System.getenv());
+    }
+
+    /// The same environment with another JDK.
+    BuildEnvironment withJdk(Path home) {
+        var changed = new HashMap<>(variables);
+        changed.put(JAVA_HOME, home.toString());
+        return new BuildEnvironment(changed);
     }
 
     /// The value of a variable, unless it is unset or empty.
@@ -73,7 +81,7 @@ record BuildEnvironment(Map<String, String> variables) {
         return Files.isExecutable(wrapper) ? List.of("" + wrapper) : List.of("sh", "" + wrapper);
     }
 
-    private static Path ownJava() {
+    static Path ownJava() {
         return Path.of(System.getProperty("java.home"));
     }
 

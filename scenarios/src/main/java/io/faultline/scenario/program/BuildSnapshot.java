@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,6 +46,12 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
                 var dependencies = copied(module.dependencies(), copy, built, to, copies);
                 dependencies.stream().filter(it -> !it.startsWith(to)).forEach(jars::add);
                 var mains = module.mainClasses();
+                if (module.launcher().isPresent()) {
+                    var jar = module.launcher().get();
+                    var application = copy(jar.getParent(), to.resolve(key + "application"));
+                    stored.put(key + "launcher", application.resolve(jar.getFileName()).toString());
+                    mains = MainClass.namedBy(jar).stream().toList();
+                }
                 stored.put(key + "directory", module.directory().toString());
                 stored.put(key + "outputs", ProjectModule.joined(outputs));
                 stored.put(key + "dependencies", ProjectModule.joined(dependencies));
@@ -133,7 +140,8 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
                 ProjectModule.split(stored.getProperty(key + "dependencies")),
                 Stream.of(stored.getProperty(key + "main").split(" "))
                         .filter(name -> !name.isEmpty())
-                        .toList());
+                        .toList(),
+                Optional.ofNullable(stored.getProperty(key + "launcher")).map(Path::of));
     }
 
     /// Whether its class paths still exist.

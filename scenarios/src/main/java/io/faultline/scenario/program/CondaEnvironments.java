@@ -38,12 +38,14 @@ record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<Stri
 
     /// Empty if it does not exist, and there is no tool to create it.
     ///
+    /// @param remedy what the user can do if the tool fails
     /// @throws IllegalArgumentException if the tool fails
-    Optional<Path> get(String specification) {
-        return existing(specification).or(() -> tool().map(tool -> create(tool, specification)));
+    Optional<Path> get(String specification, String remedy) {
+        return existing(specification)
+                .or(() -> tool().map(tool -> create(tool, specification, remedy)));
     }
 
-    private Path create(Path tool, String specification) {
+    private Path create(Path tool, String specification, String remedy) {
         var directory = directory(specification);
         try (var lock =
                 FileChannel.open(
@@ -53,7 +55,7 @@ record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<Stri
             lock.lock();
             if (existing(specification).isEmpty()) {
                 CacheEntry.delete(directory);
-                install(tool, specification, directory);
+                install(tool, specification, directory, remedy);
                 Files.createFile(directory.resolve(COMPLETE));
             }
             return directory;
@@ -65,7 +67,8 @@ record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<Stri
         }
     }
 
-    private void install(Path tool, String specification, Path directory) throws IOException {
+    private void install(Path tool, String specification, Path directory, String remedy)
+            throws IOException {
         progress.accept(
                 "installing %s from conda-forge with %s, in %s ..."
                         .formatted(specification, tool.getFileName(), directory));
@@ -100,8 +103,12 @@ record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<Stri
         }
         if (process.onExit().join().exitValue() != 0) {
             throw new IllegalArgumentException(
-                    "%s cannot install %s from conda-forge; choose another server.version, or set server.path. It says: %s"
-                            .formatted(tool.getFileName(), specification, String.join("; ", last)));
+                    "%s cannot install %s from conda-forge; %s. It says: %s"
+                            .formatted(
+                                    tool.getFileName(),
+                                    specification,
+                                    remedy,
+                                    String.join("; ", last)));
         }
     }
 }

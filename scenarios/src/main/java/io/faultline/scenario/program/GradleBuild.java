@@ -18,8 +18,8 @@ final class GradleBuild extends ProjectBuild {
 
     private static final String SCRIPT = "class-path.gradle";
 
-    GradleBuild(Path directory, BuildEnvironment environment) {
-        super(directory, environment, "Gradle", "gradle");
+    GradleBuild(Path directory, List<String> arguments, BuildEnvironment environment) {
+        super(directory, arguments, environment, "Gradle", "gradle");
     }
 
     static boolean hasScript(Path directory) {
@@ -68,6 +68,8 @@ final class GradleBuild extends ProjectBuild {
                         "-Dorg.gradle.configuration-cache=false",
                         "-Dorg.gradle.vfs.watch=false",
                         "-Dfaultline.work=" + work,
+                        QUARKUS_LAYOUT,
+                        QUARKUS_NO_IMAGE,
                         "faultlineClassPath"),
                 log);
         var modules = new ArrayList<ProjectModule>();
@@ -77,7 +79,8 @@ final class GradleBuild extends ProjectBuild {
                             copy.original(Path.of(report.getProperty("directory"))),
                             paths(report, "outputs").toList(),
                             paths(report, "dependencies").toList(),
-                            Stream.ofNullable(report.getProperty("main")).toList()));
+                            Stream.ofNullable(report.getProperty("main")).toList(),
+                            paths(report, "launcher").filter(Files::isRegularFile).findFirst()));
         }
         var layout = BuildLayout.EMPTY;
         for (var report : read(layouts)) {

@@ -11,26 +11,35 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import javax.lang.model.SourceVersion;
+
 /// Builds a Maven project, together with the modules of its reactor that it depends on.
 final class MavenBuild extends ProjectBuild {
 
     /// Separates the directories in the path of a module's class path file.
     private static final String NEXT = "/@next";
 
-    /// Maven expands this for each module, so the path of the file reveals these directories.
+    /// Maven expands this for each module, so the path of the file reveals these directories, and a
+    /// main class that the module inherits.
     private static final String DIRECTORIES =
             String.join(
                     NEXT,
                     "${project.basedir}",
                     "${project.build.outputDirectory}",
                     "${project.build.directory}",
-                    "${settings.localRepository}");
+                    "${settings.localRepository}",
+                    "/${mainClass}");
 
     private final Path root;
 
     /// What Maven reported for one module.
     private record Report(
-            Path module, Path classes, Path output, Path repository, List<Path> classPath) {
+            Path module,
+            Path classes,
+            Path output,
+            Path repository,
+            String main,
+            List<Path> classPath) {
 
         static Report read(Path work, Path file) throws IOException {
             var parts = ("/" + work.relativize(file.getParent())).split(NEXT, -1);
@@ -39,12 +48,30 @@ final class MavenBuild extends ProjectBuild {
                     Path.of(parts[1]),
                     Path.of(parts[2]),
                     Path.of(parts[3]),
+                    parts[4].substring(1),
                     ProjectModule.split(Files.readString(file)));
+        }
+
+        /// The main class of the module's own POM, or else, if it has none among its classes, the
+        /// one of its framework's parent POM.
+        List<String> mainClasses(Pom pom) throws IOException {
+            var declared = pom.mainClass();
+            boolean isInherited =
+                    declared.isEmpty()
+                            && SourceVersion.isName(main)
+                            && Files.isDirectory(classes)
+                            && MainClass.candidates(List.of(classes)).isEmpty();
+            return isInherited ? List.of(main) : declared.stream().toList();
+        }
+
+        Optional<Path> launcher() {
+            return Optional.of(output.resolve("quarkus-app/quarkus-run.jar"))
+                    .filter(Files::isRegularFile);
         }
     }
 
-    MavenBuild(Path directory, BuildEnvironment environment) {
-        super(directory, environment, "Maven", "mvn");
+    MavenBuild(Path directory, List<String> arguments, BuildEnvironment environment) {
+        super(directory, arguments, environment, "Maven", "mvn");
         this.root =
                 upwardsFrom(directory)
                         .filter(at -> at.equals(directory) || aggregates(at, directory))
@@ -63,7 +90,7 @@ final class MavenBuild extends ProjectBuild {
 
     @Override
     BuildLayout declared(BuildLayout reported) {
-        return MavenLayout.of(root, environment, reported);
+        return MavenLayout.of(root, arguments, environment, reported);
     }
 
     @Override
@@ -72,10 +99,14 @@ final class MavenBuild extends ProjectBuild {
     }
 
     /// The phase is `test-compile`, with the tests skipped, because the dependency plugin also
-    /// resolves test jars of sibling modules.
+    /// resolves test jars of sibling modules. Quarkus generates its main class only in `package`.
     @Override
     Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException {
-        var arguments =
+        var pom = Pom.in(directory);
+        boolean isQuarkus =
+                Stream.concat(Stream.of(root), pom.allModules().stream())
+                        .anyMatch(it -> Pom.in(it).hasArtifact("quarkus-maven-plugin"));
+        var tasks =
                 new ArrayList<>(
                         List.of(
                                 "--batch-mode",
@@ -83,30 +114,34 @@ final class MavenBuild extends ProjectBuild {
                                 "-Dmaven.test.skip=true",
                                 "-DincludeScope=runtime",
                                 "-Dmdep.regenerateFile=true",
-                                "-Dmdep.outputFile=" + work + DIRECTORIES + "/classpath",
-                                "test-compile",
-                                "dependency:build-classpath"));
-        var pom = Pom.in(directory);
+                                "-Dmdep.outputFile=" + work + DIRECTORIES + "/classpath"));
+        tasks.addAll(
+                isQuarkus
+                        ? List.of(QUARKUS_LAYOUT, QUARKUS_NO_IMAGE, "package")
+                        : List.of("test-compile"));
+        tasks.add("dependency:build-classpath");
         if (!root.equals(directory)) {
             var selected = pom.activeModules().stream().map(it -> root.relativize(it).toString());
-            arguments.addAll(List.of("-am", "-pl", selected.collect(Collectors.joining(","))));
+            tasks.addAll(List.of("-am", "-pl", selected.collect(Collectors.joining(","))));
         }
-        run(copy, root, arguments, log);
+        run(copy, root, tasks, log);
         var reports = new ArrayList<Report>();
         for (var file : ClassPath.files(work)) {
             reports.add(Report.read(work, file));
         }
         var modules = new ArrayList<ProjectModule>();
         for (var module : pom.allModules()) {
-            reports.stream()
-                    .filter(report -> copy.original(report.module).equals(module))
-                    .map(report ->
+            for (var report : reports) {
+                if (copy.original(report.module).equals(module)) {
+                    modules.add(
                             new ProjectModule(
                                     module,
                                     List.of(report.classes),
                                     report.classPath,
-                                    Pom.in(module).mainClass().stream().toList()))
-                    .forEach(modules::add);
+                                    report.mainClasses(Pom.in(module)),
+                                    report.launcher()));
+                }
+            }
         }
         if (modules.isEmpty()) {
             throw failure(

@@ -70,12 +70,29 @@ record MavenCommand(List<String> words, Path directory) {
         }
     }
 
-    /// The first error in the output of a failed Maven.
+    /// The first error in the output of a failed Maven. Other lines that end with a colon are
+    /// headings.
     static Optional<String> firstError(List<String> output) {
-        return output.stream()
-                .filter(line -> line.startsWith(ERROR) || line.startsWith("[FATAL]"))
-                .map(line -> line.substring(ERROR.length()).replace("-> [Help 1]", "").strip())
-                .filter(line -> !line.isEmpty() && !line.endsWith(":"))
-                .findFirst();
+        var errors =
+                output.stream()
+                        .filter(line -> line.startsWith(ERROR) || line.startsWith("[FATAL]"))
+                        .map(line ->
+                                line.substring(ERROR.length()).replace("-> [Help 1]", "").strip())
+                        .map(line ->
+                                line.endsWith("could not be resolved:")
+                                        ? line.substring(0, line.length() - 1)
+                                        : line)
+                        .filter(line -> !line.isEmpty() && !line.endsWith(":"))
+                        .toList();
+        // In recent versions of Maven, a later line names the artifact.
+        var artifact =
+                errors.stream()
+                        .skip(1)
+                        .filter(line ->
+                                line.startsWith("Could not find artifact")
+                                        || line.startsWith("Could not transfer artifact"))
+                        .limit(1);
+        return Stream.concat(errors.stream().limit(1), artifact)
+                .reduce((first, cause) -> first + ": " + cause);
     }
 }

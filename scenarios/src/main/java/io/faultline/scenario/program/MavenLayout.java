@@ -27,7 +27,8 @@ final class MavenLayout {
     private final List<Map.Entry<String, String>> definitions = new ArrayList<>();
     private BuildLayout layout;
 
-    private MavenLayout(Path root, BuildEnvironment environment, BuildLayout reported) {
+    private MavenLayout(
+            Path root, List<String> given, BuildEnvironment environment, BuildLayout reported) {
         this.root = root;
         this.environment = environment;
         this.layout = reported;
@@ -41,6 +42,7 @@ final class MavenLayout {
                 .flatMap(line -> Stream.concat(Stream.of(line), Stream.of(line.split("\\s+"))))
                 .map(word -> word.replace("\"", "").replace("'", "").strip())
                 .forEach(arguments::add);
+        arguments.addAll(given);
         for (var argument : arguments) {
             var parts = argument.replaceFirst("^-D", "").split("=", 2);
             if (parts.length == 2) {
@@ -50,8 +52,9 @@ final class MavenLayout {
     }
 
     /// @param reported what an earlier build reported
-    static BuildLayout of(Path root, BuildEnvironment environment, BuildLayout reported) {
-        return new MavenLayout(root, environment, reported).read();
+    static BuildLayout of(
+            Path root, List<String> arguments, BuildEnvironment environment, BuildLayout reported) {
+        return new MavenLayout(root, arguments, environment, reported).read();
     }
 
     private BuildLayout read() {

@@ -216,6 +216,37 @@ final class Pom {
         return element.getTextContent().strip();
     }
 
+    /// Whether it names a dependency or plugin, in any profile.
+    boolean hasArtifact(String artifact) {
+        return texts("//dependency/artifactId | //plugin/artifactId").contains(artifact);
+    }
+
+    boolean runsYarn() {
+        return texts("//plugin//goal").contains("yarn");
+    }
+
+    /// The first profile with a dependency, if the project lacks it without that profile.
+    Optional<String> profileWith(String artifact) {
+        var dependency =
+                "dependencies/dependency[artifactId='%s' and not(scope='test')]"
+                        .formatted(artifact);
+        return texts("/project[not(%1$s)]/profiles/profile[%1$s]/id".formatted(dependency)).stream()
+                .findFirst();
+    }
+
+    /// The version of Java that its properties name.
+    Optional<Integer> javaVersion() {
+        return texts(
+                        "/project/properties/*[name()='maven.compiler.release' or"
+                                + " name()='java.version' or name()='jdk.version' or"
+                                + " name()='maven.compiler.target']")
+                .stream()
+                .map(it -> it.startsWith("1.") ? it.substring(2) : it)
+                .filter(it -> it.matches("[0-9]{1,2}"))
+                .map(Integer::valueOf)
+                .findFirst();
+    }
+
     /// The main class that a property or a plugin names. The exec plugin's executions run tools of
     /// the build.
     Optional<String> mainClass() {

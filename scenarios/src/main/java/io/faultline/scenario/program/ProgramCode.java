@@ -81,7 +81,12 @@ public record ProgramCode(
         }
         try {
             var compiled = compile();
-            return new MainClass(compiled.main().orElseThrow(), shared.places(compiled)).mistake();
+            var steps =
+                    settings.before().orElse(List.of()).stream().flatMap(it -> it.main().stream());
+            return Stream.concat(compiled.main().stream(), steps)
+                    .flatMap(
+                            main -> new MainClass(main, shared.places(compiled)).mistake().stream())
+                    .findFirst();
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }

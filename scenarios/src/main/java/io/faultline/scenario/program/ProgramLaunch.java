@@ -185,12 +185,14 @@ public record ProgramLaunch(
         return commands;
     }
 
-    /// The directories of the class path, except Faultline's cache and Maven's repository.
+    /// The directories of the class path, except Maven's repository and Faultline's cache. A
+    /// launcher needs its directory even there.
     private static List<Path> directories(List<Path> classPath) {
         var cache = UserCache.folder().toAbsolutePath().normalize();
         return classPath.stream()
                 .map(place -> place.toAbsolutePath().normalize())
-                .filter(place -> !place.startsWith(cache))
+                .filter(place ->
+                        !place.startsWith(cache) || classPath.size() == 1 && isLauncher(place))
                 .map(Path::getParent)
                 .filter(Objects::nonNull)
                 .distinct()
@@ -203,15 +205,16 @@ public record ProgramLaunch(
     public static Stream<Path> jarsAround(List<Path> classPath) {
         return classPath.stream()
                 .limit(1)
-                .filter(jar -> {
-                    var manifest = JarManifest.of(jar);
-                    return !manifest.get("Main-Class").isEmpty()
-                            && !manifest.get("Class-Path").isEmpty();
-                })
+                .filter(ProgramLaunch::isLauncher)
                 .flatMap(jar -> directories(List.of(jar)).stream())
                 .flatMap(directory -> ClassPath.files(directory).stream())
                 .filter(file -> file.toString().endsWith(".jar") && Files.isRegularFile(file))
                 .sorted();
+    }
+
+    private static boolean isLauncher(Path jar) {
+        var manifest = JarManifest.of(jar);
+        return !manifest.get("Main-Class").isEmpty() && !manifest.get("Class-Path").isEmpty();
     }
 
     private static boolean isInMavenRepository(Path version) {

@@ -27,9 +27,9 @@ public record ProgramSettings(
                             + " single jar, as with java -jar")
                 Optional<String> main,
         @Setting(
-                        "the directory of a Maven or Gradle project, which is compiled when its"
-                                + " inputs change and provides the class path; default: none")
-                Optional<String> project,
+                        "a Maven or Gradle project, which is built when its inputs change and"
+                                + " provides the class path; default: none")
+                Optional<Project> project,
         @Setting("a backing service to run instead of your own code; default: none")
                 Optional<ServiceKind> service,
         @Setting(
@@ -42,6 +42,10 @@ public record ProgramSettings(
                                 + " through like; default: one host named NAME")
                 Optional<Integer> replicas,
         @Setting("the arguments of main") List<Literal> arguments,
+        @Setting(
+                        "steps that run once to completion before the program starts, such as a"
+                                + " migration; not inherited through like; default: none")
+                Optional<List<InitStep>> before,
         @Setting("the initial contents of the program's private working directory; default: empty")
                 Optional<ProgramFiles> files,
         @Setting(
@@ -90,6 +94,7 @@ public record ProgramSettings(
 
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
+        before = before.map(List::copyOf);
         versions = versions.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
         jvmOptions = jvmOptions.map(List::copyOf);
         commands = commands.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
@@ -107,12 +112,12 @@ public record ProgramSettings(
         properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         if (service.isPresent()) {
-            if (Stream.of(main, project, classPath, libraries, versions)
+            if (Stream.of(main, project, classPath, libraries, versions, before)
                             .anyMatch(Optional::isPresent)
                     || !arguments.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "a service must not have main, arguments, project, classPath, libraries or"
-                                + " versions; remove them, or remove service");
+                        "a service must not have main, arguments, before, project, classPath,"
+                                + " libraries or versions; remove them, or remove service");
             }
             service.get().checkReplicas(replicas.orElse(1));
             server.ifPresent(service.get()::check);
@@ -140,7 +145,7 @@ public record ProgramSettings(
         }
     }
 
-    static void requireOneOrigin(Optional<String> project, Optional<String> classPath) {
+    static void requireOneOrigin(Optional<Project> project, Optional<String> classPath) {
         if (project.isPresent() && classPath.isPresent()) {
             throw new IllegalArgumentException("give 'project' or 'classPath', not both");
         }
@@ -156,6 +161,7 @@ public record ProgramSettings(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Map.of(),
                 Map.of(),
@@ -217,6 +223,7 @@ public record ProgramSettings(
                 server.or(other::server),
                 replicas,
                 arguments.isEmpty() ? other.arguments : arguments,
+                before,
                 files.map(own -> other.files.map(own::besides).orElse(own)).or(other::files),
                 with(other.properties, properties),
                 with(other.environment, environment),

@@ -11,7 +11,7 @@ public record ProgramVersion(
         @Setting("the main class; default: that of the version's project, or else the program's")
                 Optional<String> main,
         @Setting("the Maven or Gradle project; default: the program's code")
-                Optional<String> project,
+                Optional<Project> project,
         @Setting("the class path; default: the program's code") Optional<String> classPath,
         @Setting("the libraries; default: the program's") Optional<List<Library>> libraries) {
 

@@ -1,5 +1,7 @@
 package io.faultline.scenario.program;
 
+import io.faultline.model.Setting;
+import io.faultline.model.Shorthand;
 import io.faultline.scenario.format.Names;
 
 import java.io.IOException;
@@ -7,15 +9,44 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// A Maven or Gradle project. Its own build tool compiles it and resolves its dependencies. The
 /// result is cached by the inputs of the build, so seeds, workers and later commands share it.
-public record Project(Path directory) {
+@Shorthand("directory")
+public record Project(
+        @Setting("the directory of the project, or of one of its modules") String directory,
+        @Setting("more arguments for Maven or Gradle, such as -Pprod; default: none")
+                Optional<List<String>> arguments,
+        @Setting(
+                        "the major version of the JDK that runs the build, as in 21; default: the"
+                                + " JDK in JAVA_HOME or on the PATH")
+                Optional<Integer> jdk) {
 
-    /// The latest build of each project that this JVM has checked, by the project's real path.
-    private static final Map<Path, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
+    private static final int OLDEST_JDK = 8;
+
+    /// The latest build of each project that this JVM has checked. The keys have real paths.
+    private static final Map<Project, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
+
+    public Project {
+        arguments = arguments.map(List::copyOf);
+        if (jdk.filter(version -> version < OLDEST_JDK).isPresent()) {
+            throw new IllegalArgumentException(
+                    "jdk must be a major version of Java, such as 17 or 21; got " + jdk.get());
+        }
+    }
+
+    /// A project that builds without further settings.
+    public Project(Path directory) {
+        this(directory.toString(), Optional.empty(), Optional.empty());
+    }
+
+    /// Another directory with the same build settings.
+    public Project in(Path other) {
+        return new Project(other.toString(), arguments, jdk);
+    }
 
     /// Whether a directory has a Maven or Gradle build file.
     public static boolean isIn(Path directory) {
@@ -28,7 +59,7 @@ public record Project(Path directory) {
     /// @throws IllegalArgumentException if the build fails, or there is no such module
     public ProjectModule module() {
         var real = realDirectory();
-        var known = CHECKED.get(real);
+        var known = CHECKED.get(in(real));
         return known != null && known.exists() ? choose(real, known.modules()) : module(_ -> {});
     }
 
@@ -42,27 +73,41 @@ public record Project(Path directory) {
     }
 
     ProjectModule module(BuildEnvironment environment, Consumer<String> progress) {
+        return choose(realDirectory(), modules(environment, progress));
+    }
+
+    /// All modules in and below the directory. The project is built if its inputs have changed.
+    ///
+    /// @throws IllegalArgumentException if the build fails
+    public List<ProjectModule> modules(Consumer<String> progress) {
+        return modules(BuildEnvironment.current(), progress);
+    }
+
+    private List<ProjectModule> modules(BuildEnvironment given, Consumer<String> progress) {
         var real = realDirectory();
-        boolean isForced = BuildCache.isForced(environment) && !CHECKED.containsKey(real);
+        var environment =
+                jdk.map(version -> given.withJdk(new BuildJdks(given, progress).require(version)))
+                        .orElse(given);
+        boolean isForced = BuildCache.isForced(environment) && !CHECKED.containsKey(in(real));
         try {
-            var cache = new BuildCache(ProjectBuild.of(real, environment), progress);
-            var snapshot = cache.current(isForced);
-            CHECKED.put(real, snapshot);
-            return choose(real, snapshot.modules());
+            var build = ProjectBuild.of(real, arguments.orElse(List.of()), environment);
+            var snapshot = new BuildCache(build, progress).current(isForced);
+            CHECKED.put(in(real), snapshot);
+            return snapshot.modules();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private Path realDirectory() {
-        if (!isIn(directory)) {
+        if (!isIn(Path.of(directory))) {
             throw new IllegalArgumentException(
                     "project must be a directory with a pom.xml, build.gradle or build.gradle.kts;"
                             + " got "
                             + directory);
         }
         try {
-            return directory.toRealPath();
+            return Path.of(directory).toRealPath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

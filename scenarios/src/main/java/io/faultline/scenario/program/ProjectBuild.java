@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 /// Compiles a project with its build tool, and asks the tool for the class paths.
 abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
 
+    /// With these properties, Quarkus builds a directory of jars, and no container image.
+    static final String QUARKUS_LAYOUT = "-Dquarkus.package.jar.type=fast-jar";
+
+    static final String QUARKUS_NO_IMAGE = "-Dquarkus.container-image.build=false";
+
     /// The result of a build.
     ///
     /// @param modules those in the project's directory and below it, with the main class that the
@@ -22,12 +27,22 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     record Compiled(List<ProjectModule> modules, BuildLayout reported) {}
 
     final Path directory;
+
+    /// The user's arguments for the tool.
+    final List<String> arguments;
+
     final BuildEnvironment environment;
     private final String name;
     private final String command;
 
-    ProjectBuild(Path directory, BuildEnvironment environment, String name, String command) {
+    ProjectBuild(
+            Path directory,
+            List<String> arguments,
+            BuildEnvironment environment,
+            String name,
+            String command) {
         this.directory = directory;
+        this.arguments = arguments;
         this.environment = environment;
         this.name = name;
         this.command = command;
@@ -42,10 +57,10 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     }
 
     /// @param directory the real path of a project
-    static ProjectBuild of(Path directory, BuildEnvironment environment) {
+    static ProjectBuild of(Path directory, List<String> arguments, BuildEnvironment environment) {
         return isMaven(directory)
-                ? new MavenBuild(directory, environment)
-                : new GradleBuild(directory, environment);
+                ? new MavenBuild(directory, arguments, environment)
+                : new GradleBuild(directory, arguments, environment);
     }
 
     String name() {
@@ -82,8 +97,9 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     abstract Optional<String> firstError(List<String> output);
 
     /// Runs the project's wrapper, or the installed tool if there is no wrapper.
-    void run(ProjectCopy copy, Path in, List<String> arguments, Path log) throws IOException {
+    void run(ProjectCopy copy, Path in, List<String> tasks, Path log) throws IOException {
         var line = new ArrayList<>(launcher(copy));
+        line.addAll(tasks);
         line.addAll(arguments);
         var process = start(environment.process(line, copy.of(in)).redirectOutput(log.toFile()));
         process.getOutputStream().close();

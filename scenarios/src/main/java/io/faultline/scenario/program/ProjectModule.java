@@ -3,6 +3,7 @@ package io.faultline.scenario.program;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,8 +13,13 @@ import java.util.stream.Stream;
 /// @param outputs the directories with its own classes and resources
 /// @param dependencies the rest of its runtime class path, in the build's order
 /// @param mainClasses the candidates for its main class
+/// @param launcher the executable jar, if the module runs only after its framework has packaged it
 public record ProjectModule(
-        Path directory, List<Path> outputs, List<Path> dependencies, List<String> mainClasses) {
+        Path directory,
+        List<Path> outputs,
+        List<Path> dependencies,
+        List<String> mainClasses,
+        Optional<Path> launcher) {
 
     public ProjectModule {
         outputs = List.copyOf(outputs);
@@ -23,7 +29,9 @@ public record ProjectModule(
 
     /// Its runtime class path, in java's syntax.
     public String classPath() {
-        return joined(Stream.concat(outputs.stream(), dependencies.stream()).toList());
+        return launcher.map(Path::toString)
+                .orElseGet(() ->
+                        joined(Stream.concat(outputs.stream(), dependencies.stream()).toList()));
     }
 
     static String joined(List<Path> places) {

@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Inputs;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
@@ -19,10 +20,11 @@ import java.util.Optional;
 final class ProjectSettings {
 
     private static final String PROJECT = "project";
+    private static final String DIRECTORY = "directory";
     private static final String MAIN = "main";
 
     private final Inputs inputs;
-    private final Map<Path, Optional<ProjectModule>> built = new HashMap<>(); // never iterated
+    private final Map<Project, Optional<ProjectModule>> built = new HashMap<>(); // never iterated
 
     ProjectSettings(Inputs inputs) {
         this.inputs = inputs;
@@ -33,18 +35,32 @@ final class ProjectSettings {
     ///
     /// @param inheritsMain whether it has a main class even if the project does not provide one
     Mapping fill(Mapping program, boolean inheritsMain) {
-        if (!(program.get(PROJECT).orElse(null) instanceof Scalar(var place, var text, var type))
+        var given = program.get(PROJECT);
+        var named =
+                given.flatMap(
+                        it -> it instanceof Mapping build ? build.get(DIRECTORY) : Optional.of(it));
+        if (!(named.orElse(null) instanceof Scalar(var place, var text, var type))
                 || type == Yaml.Type.REFUSED
                 || type == Yaml.Type.NULL) {
             return program;
         }
         var refused = program.with(PROJECT, new Scalar(place, text, Yaml.Type.REFUSED));
-        var directory = directory(place, text);
-        var module = directory.flatMap(it -> built.computeIfAbsent(it, _ -> build(it, place)));
+        var resolved =
+                directory(place, text)
+                        .map(it -> new Scalar(place, "" + it, Yaml.Type.TEXT))
+                        .<Yaml>map(it ->
+                                given.get() instanceof Mapping build
+                                        ? build.with(DIRECTORY, it)
+                                        : it);
+        var module =
+                resolved.flatMap(it ->
+                                new Binder(inputs.problems()).bind(Project.class, it, PROJECT))
+                        .flatMap(project ->
+                                built.computeIfAbsent(project, _ -> build(project, place)));
         if (module.isEmpty()) {
             return refused;
         }
-        var filled = program.with(PROJECT, new Scalar(place, "" + directory.get(), Yaml.Type.TEXT));
+        var filled = program.with(PROJECT, resolved.get());
         var mains = module.get().mainClasses();
         if (mains.size() == 1) {
             return filled.completed(MAIN, new Scalar(place, mains.getFirst(), Yaml.Type.TEXT));
@@ -77,10 +93,10 @@ final class ProjectSettings {
         return Optional.empty();
     }
 
-    private Optional<ProjectModule> build(Path directory, Place place) {
+    private Optional<ProjectModule> build(Project project, Place place) {
         try {
-            MavenCommand.searchFrom(directory);
-            return Optional.of(new Project(directory).module(inputs.remarks()));
+            MavenCommand.searchFrom(Path.of(project.directory()));
+            return Optional.of(project.module(inputs.remarks()));
         } catch (IllegalArgumentException e) {
             inputs.problems().add(place, e.getMessage());
             return Optional.empty();

@@ -78,7 +78,11 @@ public final class ServerFinder {
                                 .map(name ->
                                         version.map(it -> name + "=" + it)
                                                 .orElse(ServiceKind.condaSpecification(name)))
-                                .flatMap(conda::get)
+                                .flatMap(it ->
+                                        conda.get(
+                                                it,
+                                                "choose another server.version, or set"
+                                                        + " server.path"))
                                 .flatMap(home -> in(origin, home).findFirst()))
                 .orElseThrow(() ->
                         new IllegalArgumentException(

@@ -38,7 +38,7 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
         }
         return joined(
                 program.project()
-                        .map(directory -> new Project(Path.of(directory)).module().classPath())
+                        .map(project -> project.module().classPath())
                         .or(program::classPath)
                         .or(this::classPath),
                 libraries(program));

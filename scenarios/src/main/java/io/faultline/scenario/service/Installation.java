@@ -1,5 +1,7 @@
 package io.faultline.scenario.service;
 
+import io.faultline.report.text.ShellWords;
+
 import java.nio.file.Path;
 
 /// A build of a native server on this machine.
@@ -27,7 +29,7 @@ public record Installation(Path executable, String product, String version) {
 
     /// Another of its programs, quoted for a shell.
     String tool(String name) {
-        return ShellWords.quote(executable.resolveSibling(name).toString());
+        return ShellWords.quoted(executable.resolveSibling(name).toString());
     }
 
     @Override

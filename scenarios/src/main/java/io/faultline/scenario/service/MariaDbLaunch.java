@@ -1,5 +1,6 @@
 package io.faultline.scenario.service;
 
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.List;
@@ -51,7 +52,8 @@ final class MariaDbLaunch extends NativeServer {
     Optional<String> setup(
             Installation installation, Map<String, String> settings, boolean hasInitScript) {
         var bootstrap =
-                ShellWords.join(command(installation, settings)) + " --bootstrap --log-warnings=0";
+                ShellWords.joined(command(installation, settings))
+                        + " --bootstrap --log-warnings=0";
         return Optional.of(
                 """
                 {
@@ -64,7 +66,7 @@ final class MariaDbLaunch extends NativeServer {
                 %3$s
                 """
                         .formatted(
-                                ShellWords.quote(installation.home().toString()),
+                                ShellWords.quoted(installation.home().toString()),
                                 bootstrap,
                                 hasInitScript ? bootstrap + " < " + INIT_SCRIPT : ""));
     }

@@ -5,6 +5,7 @@ import io.faultline.jdk.Sockets;
 import io.faultline.jdk.TcpCalls;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
+import io.faultline.report.text.ShellWords;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
 
@@ -121,7 +122,7 @@ public abstract class NativeServer {
                         .map(script ->
                                 shell(
                                         installation,
-                                        script + "\nexec " + ShellWords.join(words),
+                                        script + "\nexec " + ShellWords.joined(words),
                                         environment))
                         .orElse(first);
         return new NativeLaunch(

@@ -5,6 +5,7 @@ import io.faultline.jdk.Sockets;
 import io.faultline.jdk.TcpCalls;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.ArrayList;
@@ -89,10 +90,10 @@ final class PostgresLaunch extends NativeServer {
                         .formatted(
                                 installation.tool("initdb"),
                                 DATA,
-                                ShellWords.join(command(installation, settings)),
+                                ShellWords.joined(command(installation, settings)),
                                 installation.tool("pg_isready"),
                                 installation.tool("psql"),
-                                ShellWords.join(steps)));
+                                ShellWords.joined(steps)));
     }
 
     /// The server refuses to start if a power failure has left its lock file empty.

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /// A cached build is a clean build of the current inputs. A script stands in for Maven: like Maven,
 /// it copies resources to the output directory, and removes nothing from there.
@@ -110,7 +111,9 @@ class BuildCacheTest {
     @Test
     void aBuildCanBeForced() throws IOException {
         var cache =
-                new BuildCache(ProjectBuild.of(project.directory, project.environment()), _ -> {});
+                new BuildCache(
+                        ProjectBuild.of(project.directory, List.of(), project.environment()),
+                        _ -> {});
         cache.current(false);
         project.variables.put("FAULTLINE_REBUILD", "true");
         project.module();

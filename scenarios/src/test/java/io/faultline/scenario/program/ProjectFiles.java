@@ -52,7 +52,7 @@ final class ProjectFiles {
 
     /// The digest of the inputs, without running a build.
     String digest() {
-        var layout = ProjectBuild.of(directory, environment()).layout(BuildLayout.EMPTY);
+        var layout = ProjectBuild.of(directory, List.of(), environment()).layout(BuildLayout.EMPTY);
         return new BuildInputs(layout, environment()).digest();
     }
 

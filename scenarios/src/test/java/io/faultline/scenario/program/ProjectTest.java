@@ -149,6 +149,27 @@ class ProjectTest {
     @Test
     @Tag("slow")
     @Tag("programs")
+    void aModuleWithoutAMainClassInheritsTheOneOfItsParent() throws IOException {
+        sources();
+        write(
+                "parent/pom.xml",
+                pom("parent", "<packaging>pom</packaging>")
+                        .replace(
+                                "<properties>",
+                                "<properties><mainClass>framework.Main</mainClass>"));
+        write(
+                "lib/pom.xml",
+                pom(
+                        "lib",
+                        "<parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version><relativePath>../parent</relativePath></parent>"));
+
+        assertThat(new Project(root.resolve("lib")).module().mainClasses())
+                .containsExactly("framework.Main");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
     void initQuotesAFailedBuildAndWritesNoScenario(@TempDir Path broken) throws IOException {
         Files.writeString(
                 broken.resolve("pom.xml"),

@@ -1,0 +1,52 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.program.ProjectModule;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The jars on the class path of a module, by file name.
+record Dependencies(List<String> jars) {
+
+    static Dependencies of(ProjectModule module) {
+        return new Dependencies(
+                module.dependencies().stream().map(jar -> jar.getFileName().toString()).toList());
+    }
+
+    /// Whether the module depends on one of these artifacts.
+    boolean has(String... artifacts) {
+        return Stream.of(artifacts).anyMatch(artifact -> version(artifact).isPresent());
+    }
+
+    /// The version of an artifact, with the rest of its file name.
+    Optional<String> version(String artifact) {
+        return jars.stream()
+                .filter(jar -> jar.startsWith(artifact + "-"))
+                .map(jar -> jar.substring(artifact.length() + 1))
+                .filter(rest -> !rest.isEmpty() && Character.isDigit(rest.charAt(0)))
+                .findFirst();
+    }
+
+    /// Whether a framework lets environment variables override the configuration files.
+    boolean readsEnvironment() {
+        return has("spring-boot", "micronaut-core", "smallrye-config", "helidon-config");
+    }
+
+    /// Whether it is a service, as opposed to a tool or a load generator.
+    boolean isService() {
+        return readsEnvironment() || has("dropwizard-core") || hasHttpServer();
+    }
+
+    /// Whether a framework serves HTTP, by default on port 8080.
+    boolean hasHttpServer() {
+        return has(
+                "spring-webmvc",
+                "spring-webflux",
+                "spring-boot-jersey",
+                "quarkus-vertx-http",
+                "micronaut-http-server",
+                "dropwizard-core",
+                "helidon-webserver");
+    }
+}

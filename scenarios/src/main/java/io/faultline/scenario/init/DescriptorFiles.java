@@ -1,0 +1,73 @@
+package io.faultline.scenario.init;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the files of a project that describe its deployment and its API.
+final class DescriptorFiles {
+
+    private static final int DEPTH = 6;
+    private static final Set<String> SKIPPED =
+            Set.of("target", "build", "out", "node_modules", "test");
+
+    private DescriptorFiles() {}
+
+    /// The files in and below a directory, the outermost first, without outputs, tests and hidden
+    /// directories.
+    static List<Path> in(Path directory, int depth) {
+        var files = new ArrayList<Path>();
+        var level = List.of(directory);
+        for (int i = 0; i < depth; i++) {
+            var entries =
+                    level.stream()
+                            .flatMap(it -> Stream.ofNullable(it.toFile().listFiles()))
+                            .flatMap(Stream::of)
+                            .map(File::toPath)
+                            .sorted()
+                            .toList();
+            entries.stream().filter(Files::isRegularFile).forEach(files::add);
+            level =
+                    entries.stream()
+                            .filter(it ->
+                                    Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS)
+                                            && !SKIPPED.contains(name(it))
+                                            && !name(it).startsWith("."))
+                            .toList();
+        }
+        return files;
+    }
+
+    static List<Path> compose(Path directory) {
+        return in(directory, DEPTH).stream()
+                .filter(DescriptorFiles::isYaml)
+                .filter(it ->
+                        name(it).startsWith("compose")
+                                || name(it).startsWith("docker-compose")
+                                || it.getParent().endsWith("docker"))
+                .toList();
+    }
+
+    static List<Path> openApi(Path directory) {
+        return in(directory, DEPTH).stream()
+                .filter(it -> isYaml(it) || name(it).endsWith(".json"))
+                .filter(it ->
+                        name(it).contains("api")
+                                || name(it).contains("swagger")
+                                || it.getParent().endsWith("openapi"))
+                .toList();
+    }
+
+    static boolean isYaml(Path file) {
+        return name(file).endsWith(".yml") || name(file).endsWith(".yaml");
+    }
+
+    private static String name(Path file) {
+        return file.getFileName().toString();
+    }
+}

@@ -1,0 +1,198 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.init.JsonType.Kind;
+import io.faultline.scenario.init.JsonType.Use;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.Signature;
+import java.lang.reflect.AccessFlag;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Derives the JSON form of Java types from their fields, and from the annotations of Jackson, Bean
+/// Validation and JPA.
+record JavaTypes(ProjectClasses classes) {
+
+    private static final Set<String> COLLECTIONS =
+            Set.of(
+                    "List",
+                    "Set",
+                    "SortedSet",
+                    "Collection",
+                    "Iterable",
+                    "ArrayList",
+                    "Stream",
+                    "Flux",
+                    "Multi",
+                    "Flow",
+                    "Flowable",
+                    "Publisher");
+    private static final Set<String> PAGES = Set.of("Page", "Slice", "PagedModel");
+    private static final Set<String> WRAPPERS =
+            Set.of(
+                    "ResponseEntity",
+                    "HttpEntity",
+                    "HttpResponse",
+                    "MutableHttpResponse",
+                    "RestResponse",
+                    "Optional",
+                    "JsonNullable",
+                    "Mono",
+                    "Uni",
+                    "Single",
+                    "CompletableFuture",
+                    "CompletionStage",
+                    "Continuation");
+    private static final Set<String> NUMBERS =
+            Set.of("Integer", "Long", "Short", "Double", "Float", "BigDecimal", "BigInteger");
+
+    JsonType of(Signature type) {
+        return of(type, 0);
+    }
+
+    private JsonType of(Signature type, int depth) {
+        return switch (type) {
+            case Signature.BaseTypeSig base ->
+                    switch (base.baseType()) {
+                        case 'V' -> JsonType.UNKNOWN;
+                        case 'Z' -> JsonType.of(Kind.BOOLEAN);
+                        default -> JsonType.of(Kind.NUMBER).with("use", Use.REQUIRED);
+                    };
+            case Signature.ArrayTypeSig array ->
+                    JsonType.arrayOf(of(array.componentSignature(), depth + 1));
+            case Signature.ClassTypeSig named when depth <= JsonType.MAX_DEPTH -> of(named, depth);
+            default -> JsonType.UNKNOWN;
+        };
+    }
+
+    private JsonType of(Signature.ClassTypeSig type, int depth) {
+        var name = type.classDesc().displayName();
+        var argument = ProjectClasses.typeArguments(type).stream().findFirst();
+        if (argument.isPresent() && WRAPPERS.contains(name)) {
+            return of(argument.get(), depth);
+        }
+        if (COLLECTIONS.contains(name) || argument.isPresent() && PAGES.contains(name)) {
+            var array =
+                    JsonType.arrayOf(
+                            argument.map(it -> of(it, depth + 1)).orElse(JsonType.UNKNOWN));
+            return PAGES.contains(name) ? JsonType.objectOf(Map.of("content", array)) : array;
+        }
+        return switch (name) {
+            case "String" -> JsonType.of(Kind.TEXT);
+            case "Boolean" -> JsonType.of(Kind.BOOLEAN);
+            case "UUID" -> JsonType.formatted("uuid");
+            case "LocalDate" -> JsonType.formatted("date");
+            case "LocalDateTime" -> JsonType.formatted("date-time-local");
+            case "Instant", "OffsetDateTime", "ZonedDateTime", "Date" ->
+                    JsonType.formatted("date-time");
+            default -> NUMBERS.contains(name) ? JsonType.of(Kind.NUMBER) : bean(type, depth);
+        };
+    }
+
+    private JsonType bean(Signature.ClassTypeSig type, int depth) {
+        var hierarchy = classes.hierarchy(type);
+        if (!hierarchy.isEmpty() && hierarchy.getFirst().type().flags().has(AccessFlag.ENUM)) {
+            return hierarchy.getFirst().type().fields().stream()
+                    .filter(it -> it.flags().has(AccessFlag.ENUM))
+                    .findFirst()
+                    .map(it -> JsonType.fixed(it.fieldName().stringValue()))
+                    .orElse(JsonType.UNKNOWN);
+        }
+        var fields = new LinkedHashMap<String, JsonType>();
+        for (var owner : hierarchy.reversed()) {
+            for (var field : owner.type().fields()) {
+                var name = field.fieldName().stringValue();
+                var annotations = annotations(owner.type(), field);
+                if (!field.flags().has(AccessFlag.STATIC)
+                        && !field.flags().has(AccessFlag.TRANSIENT)
+                        && !name.contains("$")
+                        && !annotations.has("JsonIgnore", "JsonbTransient")) {
+                    var declared =
+                            field.findAttribute(Attributes.signature())
+                                    .map(it -> it.asTypeSignature())
+                                    .orElse(Signature.of(field.fieldTypeSymbol()));
+                    fields.put(
+                            annotations
+                                    .named("JsonProperty", "JsonbProperty")
+                                    .text("value")
+                                    .filter(it -> !it.isEmpty())
+                                    .orElse(name),
+                            constrained(name, of(owner.resolve(declared), depth + 1), annotations));
+                }
+            }
+        }
+        return fields.isEmpty() ? JsonType.UNKNOWN : JsonType.objectOf(fields);
+    }
+
+    /// Those of a field and of its getter.
+    private static Annotations annotations(ClassModel owner, FieldModel field) {
+        var name = field.fieldName().stringValue();
+        return owner.methods().stream()
+                .filter(it ->
+                        it.methodName().equalsString(name)
+                                || it.methodName().stringValue().equalsIgnoreCase("get" + name))
+                .map(Annotations::of)
+                .reduce(Annotations.of(field), Annotations::and);
+    }
+
+    private static JsonType constrained(String name, JsonType plain, Annotations annotations) {
+        boolean isEmail =
+                annotations.has("Email")
+                        || plain.kind() == Kind.TEXT
+                                && name.toLowerCase(Locale.ROOT).endsWith("email");
+        var type = isEmail ? JsonType.formatted("email") : plain;
+        var min =
+                annotations
+                        .named("Size", "Length")
+                        .text("min")
+                        .or(() -> annotations.named("Min").text("value"));
+        var max =
+                annotations
+                        .named("Size", "Length")
+                        .text("max")
+                        .or(() -> annotations.named("Max").text("value"))
+                        .or(() -> annotations.named("Column").text("length"));
+        return type.with("min", min.map(Long::valueOf).orElse(0L))
+                .with("max", max.map(Long::valueOf).orElse(Long.MAX_VALUE))
+                .with(
+                        "pattern",
+                        annotations.named("Pattern").text("regexp").or(type.constraints()::pattern))
+                .with("use", use(name, annotations).orElse(type.constraints().use()));
+    }
+
+    /// A generated primary key that is sent anyway turns an insert into an update.
+    private static Optional<Use> use(String name, Annotations annotations) {
+        if (annotations.has(
+                "GeneratedValue",
+                "AutoPopulated",
+                "UuidGenerator",
+                "Version",
+                "CreatedDate",
+                "LastModifiedDate",
+                "CreationTimestamp",
+                "UpdateTimestamp",
+                "DateCreated",
+                "DateUpdated",
+                "Null")) {
+            return Optional.of(Use.GENERATED);
+        }
+        if (annotations.in(List.of("jakarta.persistence", "javax.persistence")).has("Id")
+                || annotations.named("Column").text("unique").equals(Optional.of("true"))) {
+            return Optional.of(Use.UNIQUE);
+        }
+        if (annotations.has("NotNull", "NotBlank", "NotEmpty", "NonNull")
+                || annotations
+                        .named("Column", "JoinColumn")
+                        .text("nullable")
+                        .equals(Optional.of("false"))) {
+            return Optional.of(Use.REQUIRED);
+        }
+        return Optional.of(Use.GENERATED).filter(_ -> name.equals("id"));
+    }
+}

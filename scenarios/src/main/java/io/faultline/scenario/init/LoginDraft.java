@@ -1,0 +1,131 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.init.JsonType.Kind;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The set-up requests with which a client may log in.
+///
+/// @param routes those of the steps
+/// @param steps a login, after a registration if there is one
+/// @param headers those that send the saved token; none if the session is a cookie
+record LoginDraft(
+        List<HttpRoute> routes, List<Map<String, Object>> steps, Map<String, String> headers) {
+
+    static final LoginDraft ANONYMOUS = new LoginDraft(List.of(), List.of(), Map.of());
+
+    private static final List<String> LOGINS =
+            List.of(
+                    "login",
+                    "signin",
+                    "sign-in",
+                    "authenticate",
+                    "auth",
+                    "token",
+                    "session",
+                    "sessions");
+    private static final List<String> REGISTRATIONS =
+            List.of("register", "signup", "sign-up", "registration", "users", "user", "accounts");
+    private static final List<String> NAMES =
+            List.of("username", "user", "login", "name", "usernameoremail");
+    private static final String PASSWORD = "Test-password-1";
+
+    /// The ways to log in, the most likely first. The last one needs an existing account.
+    ///
+    /// @param user the name of the account to register
+    static List<LoginDraft> of(ServiceApi api, String user) {
+        var login = withPassword(api, LOGINS);
+        if (login.isEmpty()) {
+            return List.of(ANONYMOUS);
+        }
+        var token =
+                login.get().result().scalars().keySet().stream()
+                        .filter(path ->
+                                Stream.of("token", "jwt").anyMatch(plain(path)::contains)
+                                        && Stream.of("refresh", "type", "expir")
+                                                .noneMatch(plain(path)::contains))
+                        .findFirst()
+                        .map(path -> "$." + String.join(".", path))
+                        .or(() ->
+                                Optional.of("$")
+                                        .filter(_ -> login.get().result().kind() == Kind.TEXT));
+        var step = step(login.get(), user);
+        token.ifPresent(path -> step.put("save", Map.of("token", path)));
+        var headers =
+                token.isEmpty()
+                        ? List.of(Map.<String, String>of())
+                        : Stream.concat(
+                                        api.tokenHeaders().stream(),
+                                        Stream.of(Map.entry("Authorization", "Bearer ")))
+                                .map(it -> Map.of(it.getKey(), it.getValue() + "$token"))
+                                .distinct()
+                                .toList();
+        var drafts = new ArrayList<LoginDraft>();
+        withPassword(api, REGISTRATIONS)
+                .ifPresent(registration ->
+                        headers.forEach(it ->
+                                drafts.add(
+                                        new LoginDraft(
+                                                List.of(registration, login.get()),
+                                                List.of(step(registration, user), step),
+                                                it))));
+        drafts.add(new LoginDraft(List.of(login.get()), List.of(step), headers.getFirst()));
+        return drafts;
+    }
+
+    /// Whether it logs in with an account that it does not create.
+    boolean needsAccount() {
+        return steps.size() == 1;
+    }
+
+    private static Optional<HttpRoute> withPassword(ServiceApi api, List<String> nouns) {
+        return nouns.stream()
+                .flatMap(noun ->
+                        api.routes().stream().filter(it -> it.isPost() && it.noun().equals(noun)))
+                .filter(LoginDraft::hasPassword)
+                .findFirst();
+    }
+
+    static boolean hasPassword(HttpRoute route) {
+        return route.body().stream()
+                .flatMap(it -> it.scalars().keySet().stream())
+                .anyMatch(path -> plain(path).contains("password"));
+    }
+
+    private static Map<String, Object> step(HttpRoute route, String user) {
+        var step = new LinkedHashMap<String, Object>();
+        step.put("post", route.path());
+        step.put(
+                "json",
+                new SampleRequest(route)
+                        .json((path, type) -> {
+                            var name = plain(path);
+                            if (name.contains("password")) {
+                                return Optional.of(PASSWORD);
+                            }
+                            if (NAMES.contains(name)) {
+                                return Optional.of(user);
+                            }
+                            return Optional.<Object>of(user + "@example.com")
+                                    .filter(_ ->
+                                            name.contains("email")
+                                                    || type.constraints()
+                                                            .example()
+                                                            .equals(
+                                                                    JsonType.formatted("email")
+                                                                            .constraints()
+                                                                            .example()));
+                        }));
+        return step;
+    }
+
+    private static String plain(List<String> path) {
+        return path.getLast().toLowerCase(Locale.ROOT).replace("_", "");
+    }
+}

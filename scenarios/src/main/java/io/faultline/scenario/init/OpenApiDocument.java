@@ -1,0 +1,245 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.init.JsonType.Kind;
+import io.faultline.scenario.init.JsonType.Use;
+import io.swagger.v3.oas.models.Components;
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.parameters.Parameter;
+import io.swagger.v3.oas.models.security.SecurityScheme;
+import io.swagger.v3.parser.OpenAPIV3Parser;
+import io.swagger.v3.parser.core.models.ParseOptions;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The routes, examples and security schemes of an OpenAPI 3 document. References to other files or
+/// URLs are not followed.
+final class OpenApiDocument {
+
+    private final OpenAPI api;
+    private final Components components;
+
+    private OpenApiDocument(OpenAPI api) {
+        this.api = api;
+        this.components = Optional.ofNullable(api.getComponents()).orElseGet(Components::new);
+    }
+
+    /// Empty if the text is no such document.
+    static Optional<OpenApiDocument> parse(String text) {
+        // The parser logs through SLF4J, which would warn that it has no provider.
+        System.getProperties().putIfAbsent("slf4j.internal.verbosity", "ERROR");
+        var options = new ParseOptions();
+        options.setResolve(false);
+        options.setValidateExternalRefs(false);
+        return Optional.ofNullable(
+                        new OpenAPIV3Parser().readContents(text, List.of(), options).getOpenAPI())
+                .filter(it -> it.getPaths() != null)
+                .map(OpenApiDocument::new);
+    }
+
+    /// The path of its first server.
+    String basePath() {
+        try {
+            var url = list(api.getServers()).findFirst().map(it -> it.getUrl()).orElse("");
+            return Optional.ofNullable(new URI(url).getPath()).orElse("");
+        } catch (URISyntaxException _) {
+            return ""; // It has variables.
+        }
+    }
+
+    /// The GET and POST routes without path variables, relative to [#basePath].
+    List<HttpRoute> routes() {
+        var routes = new ArrayList<HttpRoute>();
+        api.getPaths()
+                .forEach((path, item) -> {
+                    if (!path.contains("{")) {
+                        Optional.ofNullable(item.getGet())
+                                .ifPresent(it -> routes.add(route("GET", path, it)));
+                        Optional.ofNullable(item.getPost())
+                                .ifPresent(it -> routes.add(route("POST", path, it)));
+                    }
+                });
+        return routes;
+    }
+
+    /// The headers that may carry a token, each with the text before the token. A scheme's
+    /// description often shows its name in that place, as in `Token xxx`.
+    List<Map.Entry<String, String>> tokenHeaders() {
+        return Optional.ofNullable(components.getSecuritySchemes())
+                .orElse(Map.of())
+                .entrySet()
+                .stream()
+                .filter(it ->
+                        it.getValue().getType() == SecurityScheme.Type.APIKEY
+                                && it.getValue().getIn() == SecurityScheme.In.HEADER
+                                && it.getValue().getName() != null)
+                .map(it ->
+                        Map.entry(
+                                it.getValue().getName(),
+                                Objects.toString(it.getValue().getDescription(), "")
+                                                .contains(it.getKey() + " ")
+                                        ? it.getKey() + " "
+                                        : ""))
+                .toList();
+    }
+
+    private HttpRoute route(String method, String path, Operation operation) {
+        var parameters =
+                list(operation.getParameters())
+                        .flatMap(it ->
+                                resolved(it, it.get$ref(), components.getParameters()).stream())
+                        .toList();
+        var body =
+                Optional.ofNullable(operation.getRequestBody())
+                        .flatMap(it -> resolved(it, it.get$ref(), components.getRequestBodies()))
+                        .flatMap(it -> json(it.getContent()));
+        var result =
+                Stream.ofNullable(operation.getResponses())
+                        .flatMap(it -> it.entrySet().stream())
+                        .filter(it -> it.getKey().startsWith("2"))
+                        .flatMap(it ->
+                                resolved(
+                                        it.getValue(),
+                                        it.getValue().get$ref(),
+                                        components.getResponses())
+                                        .stream())
+                        .flatMap(it -> json(it.getContent()).stream())
+                        .findFirst()
+                        .orElse(JsonType.UNKNOWN);
+        return new HttpRoute(
+                method,
+                HttpRoute.join(path),
+                names(parameters, "header", true),
+                names(parameters, "query", true),
+                names(parameters, "query", false),
+                body,
+                result);
+    }
+
+    private static List<String> names(
+            List<Parameter> parameters, String place, boolean isRequired) {
+        return parameters.stream()
+                .filter(it ->
+                        place.equals(it.getIn())
+                                && Boolean.TRUE.equals(it.getRequired()) == isRequired)
+                .map(Parameter::getName)
+                .toList();
+    }
+
+    private Optional<JsonType> json(Content content) {
+        return Stream.ofNullable(content)
+                .flatMap(it -> it.entrySet().stream())
+                .filter(it -> it.getKey().contains("json") || it.getKey().equals("*/*"))
+                .findFirst()
+                .map(it -> type(it.getValue().getSchema(), 0));
+    }
+
+    private JsonType type(Schema<?> schema, int depth) {
+        if (schema == null || depth > 2 * JsonType.MAX_DEPTH) {
+            return JsonType.UNKNOWN;
+        }
+        if (schema.get$ref() != null) {
+            return type(
+                    resolved(null, schema.get$ref(), components.getSchemas()).orElse(null),
+                    depth + 1);
+        }
+        var kind =
+                Optional.ofNullable(schema.getType())
+                        .or(() ->
+                                Stream.ofNullable(schema.getTypes())
+                                        .flatMap(Set::stream)
+                                        .filter(it -> !it.equals("null"))
+                                        .findFirst());
+        var type =
+                switch (kind.orElse("object")) {
+                    case "string" -> text(schema);
+                    case "integer", "number" ->
+                            JsonType.of(Kind.NUMBER)
+                                    .with(
+                                            "min",
+                                            Optional.ofNullable(schema.getMinimum())
+                                                    .map(Number::longValue)
+                                                    .orElse(0L))
+                                    .with(
+                                            "max",
+                                            Optional.ofNullable(schema.getMaximum())
+                                                    .map(Number::longValue)
+                                                    .orElse(Long.MAX_VALUE));
+                    case "boolean" -> JsonType.of(Kind.BOOLEAN);
+                    case "array" -> JsonType.arrayOf(type(schema.getItems(), depth + 1));
+                    default -> object(schema, depth);
+                };
+        return Boolean.TRUE.equals(schema.getReadOnly()) ? type.with("use", Use.GENERATED) : type;
+    }
+
+    private static JsonType text(Schema<?> schema) {
+        var constant = list(schema.getEnum()).filter(Objects::nonNull).findFirst();
+        if (constant.isPresent()) {
+            return JsonType.fixed(constant.get().toString());
+        }
+        var type = JsonType.formatted(Objects.toString(schema.getFormat(), ""));
+        return type.constraints().isFixed()
+                ? type
+                : type.with("min", (long) Objects.requireNonNullElse(schema.getMinLength(), 0))
+                        .with(
+                                "max",
+                                Optional.ofNullable(schema.getMaxLength())
+                                        .map(Long::valueOf)
+                                        .orElse(Long.MAX_VALUE))
+                        // Unlike that of Bean Validation, the pattern may match anywhere.
+                        .with(
+                                "pattern",
+                                Optional.ofNullable(schema.getPattern())
+                                        .map(".*(?:%s).*"::formatted)
+                                        .or(type.constraints()::pattern))
+                        .with(
+                                "example",
+                                Optional.ofNullable(schema.getExample())
+                                        .map(Object::toString)
+                                        .filter(it -> !it.contains("$")));
+    }
+
+    private JsonType object(Schema<?> schema, int depth) {
+        var fields = new LinkedHashMap<String, JsonType>();
+        Stream.concat(
+                        list(schema.getAllOf()),
+                        Stream.concat(list(schema.getOneOf()), list(schema.getAnyOf())).limit(1))
+                .forEach(part -> fields.putAll(type(part, depth + 1).fields()));
+        Optional.ofNullable(schema.getProperties())
+                .orElse(Map.of())
+                .forEach((name, property) -> fields.put(name, type(property, depth + 1)));
+        fields.replaceAll((name, type) -> {
+            if (type.constraints().use() != Use.OPTIONAL) {
+                return type;
+            }
+            return list(schema.getRequired()).anyMatch(name::equals)
+                    ? type.with("use", Use.REQUIRED)
+                    : type.with("use", name.equals("id") ? Use.GENERATED : Use.OPTIONAL);
+        });
+        return fields.isEmpty() ? JsonType.UNKNOWN : JsonType.objectOf(fields);
+    }
+
+    /// The component that a reference names, or the value itself if it has no reference.
+    private static <T> Optional<T> resolved(T value, String reference, Map<String, T> named) {
+        return reference == null
+                ? Optional.of(value)
+                : Optional.ofNullable(named)
+                        .filter(_ -> reference.startsWith("#/"))
+                        .map(it -> it.get(reference.substring(reference.lastIndexOf('/') + 1)));
+    }
+
+    private static <T> Stream<T> list(List<T> nullable) {
+        return Stream.ofNullable(nullable).flatMap(List::stream);
+    }
+}

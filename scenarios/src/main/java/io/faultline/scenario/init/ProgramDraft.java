@@ -1,0 +1,291 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.program.ProjectModule;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The entry of `programs` for one module, from its configuration, its dependencies and its service
+/// in Docker Compose.
+final class ProgramDraft {
+
+    static final int DEFAULT_PORT = 8080;
+
+    private static final List<String> PORTS =
+            List.of(
+                    "server.port",
+                    "micronaut.server.port",
+                    "quarkus.http.port",
+                    "server.applicationConnectors[0].port",
+                    "server.connector.port");
+    private static final List<String> PREFIXES =
+            List.of(
+                    "server.servlet.context-path",
+                    "spring.mvc.servlet.path",
+                    "spring.webflux.base-path",
+                    "spring.jersey.application-path",
+                    "micronaut.server.context-path",
+                    "quarkus.http.root-path",
+                    "quarkus.rest.path",
+                    "quarkus.resteasy.path",
+                    "server.applicationContextPath",
+                    "server.rootPath");
+
+    /// Settings that drop the tables at each start, with the values that do so.
+    private static final Map<String, List<String>> SCHEMA_RESETS =
+            new TreeMap<>(
+                    Map.of(
+                            "ddlauto",
+                            List.of("create", "create-drop"),
+                            "hbm2ddlauto",
+                            List.of("create", "create-drop"),
+                            "schemamanagementstrategy",
+                            List.of("drop-and-create"),
+                            "databasegeneration",
+                            List.of("drop-and-create"),
+                            "schemagenerate",
+                            List.of("CREATE_DROP")));
+
+    final String name;
+    final ProjectModule module;
+    final Dependencies dependencies;
+    final BackingServices services;
+    final ServiceApi api;
+    final Optional<Integer> port;
+
+    private final Optional<ComposeFile.Service> container;
+    private final Optional<DropwizardLaunch> dropwizard;
+    private final ApplicationConfig config;
+
+    /// @param documents its possible OpenAPI documents
+    /// @throws IllegalArgumentException if its configuration is invalid
+    ProgramDraft(
+            String name,
+            ProjectModule module,
+            Optional<ComposeFile.Service> container,
+            Function<ServiceKind, String> hostnames,
+            List<Path> documents)
+            throws IOException {
+        this.name = name;
+        this.module = module;
+        this.container = container;
+        this.dependencies = Dependencies.of(module);
+        var environment =
+                new LinkedHashMap<>(
+                        container.map(ComposeFile.Service::environment).orElse(Map.of()));
+        environment
+                .keySet()
+                .removeIf(it -> it.contains("JAVA_OPT") || it.equals("JAVA_TOOL_OPTIONS"));
+        this.dropwizard =
+                dependencies.has("dropwizard-core")
+                        ? DropwizardLaunch.in(module.directory(), environment)
+                        : Optional.empty();
+        this.config =
+                dropwizard.isPresent()
+                        ? dropwizard.get().config()
+                        : BackingServices.withServerProfile(
+                                dependencies, ApplicationConfig.in(module.outputs(), environment));
+        this.services = new BackingServices(dependencies, config, hostnames);
+        this.port = port();
+        var prefix =
+                PREFIXES.stream()
+                        .flatMap(key -> config.get(key).stream())
+                        .map(it -> it.replace("*", ""))
+                        .toArray(String[]::new);
+        this.api = ServiceApi.of(module, HttpRoute.join(prefix), documents);
+    }
+
+    /// A random port, or one from the environment, is replaced by the default.
+    private Optional<Integer> port() {
+        var key =
+                PORTS.stream()
+                        .filter(it -> config.keys().contains(ApplicationConfig.key(it)))
+                        .findFirst();
+        var given =
+                key.flatMap(config::get)
+                        .filter(it -> it.matches("[1-9][0-9]{0,4}"))
+                        .map(Integer::valueOf);
+        if (key.isPresent() && given.isEmpty()) {
+            services.set(key.get(), Integer.toString(DEFAULT_PORT));
+        }
+        return given.or(() ->
+                Optional.of(DEFAULT_PORT)
+                        .filter(_ -> key.isPresent() || dependencies.hasHttpServer()));
+    }
+
+    /// Points the URLs of other modules at their hosts. A local address names a module by its port.
+    void connectTo(List<ProgramDraft> others) {
+        for (var key : config.keys()) {
+            config.get(key)
+                    .flatMap(ProgramDraft::httpUrl)
+                    .ifPresent(url -> {
+                        var targets =
+                                others.stream()
+                                        .filter(other -> other != this && other.isAt(url))
+                                        .toList();
+                        if (targets.size() == 1 && !targets.getFirst().name.equals(url.getHost())) {
+                            services.set(
+                                    key,
+                                    url.toString()
+                                            .replaceFirst(
+                                                    Pattern.quote(url.getHost()),
+                                                    targets.getFirst().name));
+                        }
+                    });
+        }
+    }
+
+    @SuppressWarnings("PMD.AvoidUsingHardCodedIP") // The loopback address.
+    private boolean isAt(URI url) {
+        return List.of("localhost", "127.0.0.1").contains(url.getHost())
+                ? port.equals(Optional.of(url.getPort()))
+                : container.filter(it -> it.name().equals(url.getHost())).isPresent();
+    }
+
+    private static Optional<URI> httpUrl(String text) {
+        try {
+            return Optional.of(new URI(text))
+                    .filter(it ->
+                            it.getHost() != null
+                                    && List.of("http", "https").contains("" + it.getScheme()));
+        } catch (URISyntaxException _) {
+            return Optional.empty();
+        }
+    }
+
+    boolean usesTls() {
+        return dependencies.has("spring-boot")
+                && !config.get("server.ssl.enabled").equals(Optional.of("false"))
+                && Stream.of("server.ssl.key-store", "server.ssl.bundle", "server.ssl.certificate")
+                        .anyMatch(it -> config.get(it).isPresent());
+    }
+
+    /// The header for the account that Spring Security's settings define.
+    Map<String, String> basicAuthentication() {
+        return config.get("spring.security.user.password")
+                .map(password ->
+                        config.get("spring.security.user.name").orElse("user") + ":" + password)
+                .map(it ->
+                        Map.of(
+                                "Authorization",
+                                "Basic "
+                                        + Base64.getEncoder()
+                                                .encodeToString(
+                                                        it.getBytes(StandardCharsets.UTF_8))))
+                .orElse(Map.of());
+    }
+
+    /// The files that it needs in its directory, by their paths there.
+    Map<String, Path> files() {
+        return dropwizard.map(it -> it.files(module.directory())).orElse(Map.of());
+    }
+
+    /// What was found, one line each.
+    ///
+    /// @param folder the directory from which files are named
+    List<String> findings(Path folder) {
+        var lines = new ArrayList<String>();
+        lines.add(
+                name
+                        + ": "
+                        + module.launcher()
+                                .map(_ -> "Quarkus application")
+                                .orElse("main class " + module.mainClasses().getFirst())
+                        + port.map(", port %s"::formatted).orElse(""));
+        container.ifPresent(it ->
+                lines.add(
+                        "%s: service %s in %s"
+                                .formatted(name, it.name(), folder.relativize(it.file()))));
+        if (!config.activeProfiles().isEmpty()) {
+            lines.add(name + ": profiles " + String.join(", ", config.activeProfiles()));
+        }
+        api.document()
+                .ifPresent(it -> lines.add(name + ": OpenAPI document " + folder.relativize(it)));
+        return lines;
+    }
+
+    /// Settings with which any restart loses data, so that a search would find nothing else.
+    List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        for (var key : config.keys()) {
+            var value = config.partial(key);
+            if (SCHEMA_RESETS.entrySet().stream()
+                    .anyMatch(it -> key.endsWith(it.getKey()) && it.getValue().contains(value))) {
+                warnings.add(
+                        "%s drops its tables at each start (%s is %s), so a restart loses all writes; override that setting to test anything else"
+                                .formatted(name, config.name(key), value));
+            }
+        }
+        boolean isInMemory =
+                config.keys().stream()
+                        .map(config::partial)
+                        .noneMatch(it -> it.startsWith("jdbc:") && !it.contains(":mem:"));
+        if (services.database().isEmpty() && dependencies.has("h2", "hsqldb") && isInMemory) {
+            warnings.add(
+                    "%s keeps its database in memory, so a restart loses all writes; add your production driver under libraries, and a service"
+                            .formatted(name));
+        }
+        return warnings;
+    }
+
+    /// What the user has to complete.
+    List<String> gaps() {
+        var gaps = new ArrayList<>(services.gaps());
+        if (module.mainClasses().size() > 1) {
+            gaps.add("check main; the candidates are " + String.join(", ", module.mainClasses()));
+        }
+        return gaps;
+    }
+
+    /// Its settings, apart from `project`, `replicas` and `files`.
+    Map<String, Object> settings() {
+        var program = new LinkedHashMap<String, Object>();
+        if (module.mainClasses().size() > 1) {
+            program.put("main", escaped(module.mainClasses().getFirst()));
+        }
+        program.put("restartAfter", "1s");
+        dropwizard.ifPresent(launch -> {
+            if (dependencies.has("dropwizard-migrations")) {
+                program.put(
+                        "before", List.of(Map.of("arguments", launch.arguments("db", "migrate"))));
+            }
+            program.put("arguments", launch.arguments("server"));
+        });
+        var environment = new LinkedHashMap<String, String>();
+        var properties = new LinkedHashMap<String, String>();
+        config.environment()
+                .forEach((variable, value) -> environment.put(variable, escaped(value)));
+        services.overrides.forEach((property, value) -> {
+            if (dropwizard.isPresent() && !environment.containsKey(property)) {
+                properties.put("dw." + property, escaped(value));
+            } else {
+                environment.put(
+                        environment.containsKey(property) ? property : config.variable(property),
+                        escaped(value));
+            }
+        });
+        program.put("properties", properties);
+        program.put("environment", environment);
+        program.values().removeIf(Map.of()::equals);
+        return program;
+    }
+
+    /// A dollar sign would begin a parameter.
+    static String escaped(String text) {
+        return text.replace("$", "$$");
+    }
+}

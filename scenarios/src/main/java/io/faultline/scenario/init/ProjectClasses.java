@@ -1,0 +1,142 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.program.ProjectModule;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.Signature;
+import java.lang.constant.ConstantDescs;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The class files of a module and its dependencies. It parses them, and loads none.
+final class ProjectClasses implements Closeable {
+
+    private final ProjectModule module;
+    private final URLClassLoader files;
+    private final Map<String, Optional<ClassModel>> parsed = new HashMap<>(); // never iterated
+
+    /// A class with the values of its type parameters.
+    record Bound(ClassModel type, Map<String, Signature> arguments) {
+
+        /// A type of one of its members, without the class's type variables.
+        Signature resolve(Signature member) {
+            return switch (member) {
+                case Signature.TypeVarSig variable ->
+                        arguments.getOrDefault(variable.identifier(), member);
+                case Signature.ArrayTypeSig array ->
+                        Signature.ArrayTypeSig.of(resolve(array.componentSignature()));
+                case Signature.ClassTypeSig named ->
+                        Signature.ClassTypeSig.of(
+                                named.classDesc(),
+                                typeArguments(named).stream()
+                                        .map(this::resolve)
+                                        .filter(Signature.RefTypeSig.class::isInstance)
+                                        .map(it -> Signature.TypeArg.of((Signature.RefTypeSig) it))
+                                        .toArray(Signature.TypeArg[]::new));
+                default -> member;
+            };
+        }
+    }
+
+    ProjectClasses(ProjectModule module) throws IOException {
+        this.module = module;
+        var urls = new ArrayList<URL>();
+        for (var place :
+                Stream.concat(module.outputs().stream(), module.dependencies().stream()).toList()) {
+            urls.add(place.toUri().toURL());
+        }
+        this.files = new URLClassLoader(urls.toArray(URL[]::new), null);
+    }
+
+    /// The classes of the module and of the sibling modules that it uses, in the order of their
+    /// files.
+    List<ClassModel> own() throws IOException {
+        var classes = new ArrayList<ClassModel>();
+        for (var directory :
+                Stream.concat(module.outputs().stream(), module.dependencies().stream())
+                        .filter(Files::isDirectory)
+                        .toList()) {
+            try (var all = Files.walk(directory)) {
+                for (var file :
+                        all.filter(it -> it.toString().endsWith(".class")).sorted().toList()) {
+                    classes.add(ClassFile.of().parse(file));
+                }
+            }
+        }
+        return classes;
+    }
+
+    /// A class and its supertypes, the class first. Those of the JDK are left out.
+    List<Bound> hierarchy(Signature.ClassTypeSig named) {
+        var descriptor = named.classDesc().descriptorString();
+        var found =
+                parsed.computeIfAbsent(
+                        descriptor.substring(1, descriptor.length() - 1), this::parse);
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        var type = found.get();
+        var signature = type.findAttribute(Attributes.signature()).map(it -> it.asClassSignature());
+        var variables = signature.map(it -> it.typeParameters()).orElse(List.of());
+        var values = typeArguments(named);
+        var arguments = new HashMap<String, Signature>();
+        for (int i = 0; i < Math.min(variables.size(), values.size()); i++) {
+            arguments.put(variables.get(i).identifier(), values.get(i));
+        }
+        var bound = new Bound(type, arguments);
+        var supertypes =
+                signature
+                        .map(it ->
+                                Stream.concat(
+                                        Stream.of(it.superclassSignature()),
+                                        it.superinterfaceSignatures().stream()))
+                        .orElseGet(() ->
+                                Stream.concat(
+                                                type.superclass().stream(),
+                                                type.interfaces().stream())
+                                        .map(it -> Signature.ClassTypeSig.of(it.asSymbol())));
+        return Stream.concat(
+                        Stream.of(bound),
+                        supertypes.flatMap(it ->
+                                hierarchy((Signature.ClassTypeSig) bound.resolve(it)).stream()))
+                .toList();
+    }
+
+    static List<Signature> typeArguments(Signature.ClassTypeSig type) {
+        return type.typeArgs().stream()
+                .<Signature>map(it ->
+                        it instanceof Signature.TypeArg.Bounded bounded
+                                ? bounded.boundType()
+                                : Signature.of(ConstantDescs.CD_Object))
+                .toList();
+    }
+
+    private Optional<ClassModel> parse(String internalName) {
+        var file = internalName + ".class";
+        if (files.findResource(file) == null) {
+            return Optional.empty();
+        }
+        try (var in = files.getResourceAsStream(file)) {
+            return Optional.of(ClassFile.of().parse(in.readAllBytes()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        files.close();
+    }
+}

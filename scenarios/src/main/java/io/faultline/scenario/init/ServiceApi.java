@@ -1,0 +1,73 @@
+package io.faultline.scenario.init;
+
+import io.faultline.model.Changed;
+import io.faultline.scenario.program.ProjectModule;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The HTTP interface of a module. Its annotations give the paths, and its OpenAPI document adds
+/// examples, constraints and the routes that have no annotations.
+///
+/// @param routes with the context path
+/// @param tokenHeaders as in [OpenApiDocument#tokenHeaders]
+record ServiceApi(
+        List<HttpRoute> routes,
+        List<Map.Entry<String, String>> tokenHeaders,
+        Optional<Path> document) {
+
+    /// @param documents files that may describe the module, the most likely first
+    static ServiceApi of(ProjectModule module, String contextPath, List<Path> documents)
+            throws IOException {
+        var annotated =
+                Controllers.routes(module).stream().map(it -> below(contextPath, it)).toList();
+        for (var file : documents) {
+            var document =
+                    OpenApiDocument.parse(
+                            new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            if (document.isPresent()) {
+                var described = document.get().routes();
+                var base =
+                        document.get().basePath().length() > 1
+                                ? document.get().basePath()
+                                : contextPath;
+                var routes =
+                        annotated.isEmpty()
+                                ? described.stream().map(it -> below(base, it))
+                                : annotated.stream().map(it -> completed(it, described));
+                return new ServiceApi(
+                        routes.toList(), document.get().tokenHeaders(), Optional.of(file));
+            }
+        }
+        return new ServiceApi(annotated, List.of(), Optional.empty());
+    }
+
+    private static HttpRoute below(String base, HttpRoute route) {
+        return Changed.in(route, "path", HttpRoute.join(base, route.path()));
+    }
+
+    private static HttpRoute completed(HttpRoute route, List<HttpRoute> described) {
+        return described.stream()
+                .filter(it ->
+                        it.method().equals(route.method()) && route.path().endsWith(it.path()))
+                .max(Comparator.comparing(it -> it.path().length()))
+                .map(it ->
+                        Changed.in(
+                                route,
+                                "body",
+                                it.body()
+                                        .filter(body -> !body.equals(JsonType.UNKNOWN))
+                                        .or(route::body),
+                                "result",
+                                route.result().equals(JsonType.UNKNOWN)
+                                        ? it.result()
+                                        : route.result()))
+                .orElse(route);
+    }
+}

@@ -1,0 +1,83 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.service.ServiceKind;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A relational database that a client library can reach as a backing service.
+enum SqlDialect {
+    POSTGRES(
+            ServiceKind.POSTGRES,
+            "postgresql",
+            "postgres",
+            "postgresql",
+            "r2dbc-postgresql",
+            "vertx-pg-client"),
+    MARIADB(ServiceKind.MARIADB, "mariadb", "root", "mariadb-java-client", "r2dbc-mariadb"),
+    MYSQL(
+            ServiceKind.MARIADB,
+            "mysql",
+            "root",
+            "mysql-connector-j",
+            "mysql-connector-java",
+            "r2dbc-mysql");
+
+    final ServiceKind service;
+
+    /// Its name in a URL.
+    final String scheme;
+
+    final String superuser;
+    private final List<String> drivers;
+
+    SqlDialect(ServiceKind service, String scheme, String superuser, String... drivers) {
+        this.service = service;
+        this.scheme = scheme;
+        this.superuser = superuser;
+        this.drivers = List.of(drivers);
+    }
+
+    /// Those whose driver a module has.
+    static List<SqlDialect> available(Dependencies dependencies) {
+        return Stream.of(values())
+                .filter(it -> it.drivers.stream().anyMatch(dependencies::has))
+                .toList();
+    }
+
+    /// Whether it is the database of a URL of JDBC, R2DBC or Vert.x.
+    boolean matches(String url) {
+        return Stream.of("jdbc:", "r2dbc:", "vertx-reactive:", "")
+                        .anyMatch(api -> url.startsWith(api + scheme + ":"))
+                || this == POSTGRES && url.startsWith("r2dbc:postgres:");
+    }
+
+    /// A URL with another host. It keeps the database and all parameters but those of TLS.
+    String onHost(String url, String host) {
+        int slashes = url.indexOf("//");
+        var base =
+                url.substring(0, slashes < 0 ? url.lastIndexOf(':') + 1 : slashes)
+                        + "//"
+                        + host
+                        + ":"
+                        + service.port();
+        var query =
+                Stream.of(url.split("[?&]"))
+                        .skip(1)
+                        .filter(it -> !it.toLowerCase(Locale.ROOT).contains("ssl"))
+                        .collect(Collectors.joining("&"));
+        return base + "/" + database(url) + (query.isEmpty() ? "" : "?" + query);
+    }
+
+    /// The name of the database in a URL.
+    String database(String url) {
+        var address = url.split("\\?")[0];
+        int slashes = address.indexOf("//");
+        int start = slashes < 0 ? address.lastIndexOf(':') : address.indexOf('/', slashes + 2);
+        return start < 0 || start == address.length() - 1
+                ? this == POSTGRES ? "postgres" : "app"
+                : address.substring(start + 1);
+    }
+}

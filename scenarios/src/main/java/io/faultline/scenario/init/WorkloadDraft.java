@@ -1,0 +1,248 @@
+package io.faultline.scenario.init;
+
+import io.faultline.driver.IdFormat;
+import io.faultline.scenario.init.JsonType.Kind;
+import io.faultline.scenario.init.JsonType.Use;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// A `write` that stores an id, and a `list` that may return all stored ids. The types do not prove
+/// that the two belong together; a [DraftRun] does.
+///
+/// @param description where the list comes from, for people
+record WorkloadDraft(
+        SampleRequest request,
+        IdFormat id,
+        Map<String, Object> write,
+        Map<String, Object> list,
+        Source source,
+        String description) {
+
+    private static final List<String> PAGE_PARAMETERS =
+            List.of("page", "pageNumber", "pageNo", "pageIndex", "offset");
+    private static final List<String> WRITE_SUFFIXES = List.of("add", "create", "new", "save");
+    private static final List<String> LIST_SUFFIXES = List.of("", "all", "list");
+
+    /// In the order of preference. Pages can shift while they are read, and a topic may repeat
+    /// records.
+    enum Source {
+        ROUTE,
+        PAGES,
+        TABLE,
+        TOPIC
+    }
+
+    /// All drafts, the most promising first.
+    ///
+    /// @param hasSql whether the service has a database that a client can query
+    /// @param topics the Kafka topics that its configuration names
+    static List<WorkloadDraft> of(ServiceApi api, boolean hasSql, List<String> topics) {
+        var drafts = new ArrayList<WorkloadDraft>();
+        for (var route : api.routes()) {
+            if (route.isPost() && !LoginDraft.hasPassword(route)) {
+                var request = new SampleRequest(route);
+                var collection =
+                        WRITE_SUFFIXES.contains(route.noun())
+                                ? route.path().substring(0, route.path().lastIndexOf('/'))
+                                : route.path();
+                var listed =
+                        api.routes().stream()
+                                .filter(list ->
+                                        !list.isPost()
+                                                && list.parameters().isEmpty()
+                                                && list.headers().stream()
+                                                        .allMatch(
+                                                                "Authorization"::equalsIgnoreCase))
+                                .filter(list ->
+                                        LIST_SUFFIXES.stream()
+                                                .anyMatch(it ->
+                                                        HttpRoute.join(collection, it)
+                                                                .equals(list.path())))
+                                .flatMap(list -> byRoute(request, list).stream())
+                                .toList();
+                drafts.addAll(listed);
+                if (hasSql) {
+                    drafts.addAll(
+                            byTable(
+                                    request,
+                                    collection.substring(collection.lastIndexOf('/') + 1)));
+                }
+                topics.forEach(topic -> drafts.addAll(byTopic(request, topic)));
+            }
+        }
+        drafts.sort(
+                Comparator.comparing(WorkloadDraft::source)
+                        .thenComparing(it -> !it.request.isIdempotent())
+                        .thenComparing(WorkloadDraft::hasReferences)
+                        .thenComparing(it -> it.id != IdFormat.TEXT)
+                        .thenComparing(WorkloadDraft::hasUniqueField));
+        return drafts;
+    }
+
+    /// Such a request needs other entities, which may not exist.
+    private boolean hasReferences() {
+        return request.route().body().stream()
+                .flatMap(it -> it.fields().entrySet().stream())
+                .anyMatch(it ->
+                        it.getValue().constraints().use() == Use.REQUIRED
+                                && (it.getValue().kind() == Kind.OBJECT
+                                        || it.getKey().endsWith("Id")));
+    }
+
+    /// The database rejects the duplicates of such a request, so it shows less.
+    private boolean hasUniqueField() {
+        return request.route().body().stream()
+                .flatMap(it -> it.fields().values().stream())
+                .anyMatch(it -> it.constraints().use() == Use.UNIQUE);
+    }
+
+    private static Optional<WorkloadDraft> byRoute(SampleRequest request, HttpRoute route) {
+        var page = PAGE_PARAMETERS.stream().filter(route.options()::contains).findFirst();
+        return request.carriers().stream()
+                .flatMap(carrier ->
+                        ids(route.result(), carrier).stream()
+                                .map(ids -> {
+                                    var list = new LinkedHashMap<String, Object>();
+                                    list.put("get", route.path());
+                                    page.ifPresent(name -> list.put("pageParameter", name));
+                                    if (!ids.isEmpty()) {
+                                        list.put("ids", ids);
+                                    }
+                                    return new WorkloadDraft(
+                                            request,
+                                            carrier.format(),
+                                            request.settings(Optional.of(carrier)),
+                                            list,
+                                            page.isPresent() ? Source.PAGES : Source.ROUTE,
+                                            route.toString());
+                                }))
+                .findFirst();
+    }
+
+    /// The JSONPath of a carrier's values in a response; the empty text if the response is a list
+    /// of them.
+    private static Optional<String> ids(JsonType response, SampleRequest.Carrier carrier) {
+        if (response.kind() == Kind.OBJECT) {
+            // An object that has the field itself is one entity, and no list.
+            return response.fields().entrySet().stream()
+                    .filter(_ -> !response.fields().containsKey(carrier.name()))
+                    .filter(it ->
+                            it.getValue().kind() == Kind.ARRAY
+                                    || it.getValue().kind() == Kind.OBJECT)
+                    .flatMap(it ->
+                            ids(it.getValue(), carrier).stream()
+                                    .map(below ->
+                                            "$."
+                                                    + it.getKey()
+                                                    + (below.isEmpty()
+                                                            ? "[*]"
+                                                            : below.substring(1))))
+                    .findFirst();
+        }
+        var element = response.element().orElse(response);
+        if (element.kind() == Kind.UNKNOWN) {
+            return Optional.of("$.." + carrier.name());
+        }
+        if (response.kind() != Kind.ARRAY) {
+            return Optional.empty();
+        }
+        return element.isScalar()
+                ? Optional.of("")
+                : element.fields().keySet().stream()
+                        .filter(name ->
+                                name.equals(carrier.name())
+                                        || carrier.isIdempotencyKey() && SampleRequest.isKey(name))
+                        .findFirst()
+                        .map("$[*].%s"::formatted);
+    }
+
+    /// Guesses the table from the path, and the column from the carrier, or takes the id that the
+    /// response has.
+    private static List<WorkloadDraft> byTable(SampleRequest request, String noun) {
+        var plural = snakeCase(noun);
+        var singular =
+                plural.endsWith("ies")
+                        ? plural.substring(0, plural.length() - 3) + "y"
+                        : plural.substring(0, plural.length() - (plural.endsWith("s") ? 1 : 0));
+        var result = request.route().result();
+        var assigned =
+                result.isScalar()
+                        ? Optional.of("$")
+                        : result.fields().keySet().stream()
+                                .filter(it ->
+                                        List.of("id", singular + "_id").contains(snakeCase(it)))
+                                .findFirst()
+                                .map("$."::concat);
+        var drafts = new ArrayList<WorkloadDraft>();
+        for (var table : new LinkedHashSet<>(List.of(plural, singular))) {
+            request.carriers().stream()
+                    .filter(it -> !request.route().headers().contains(it.name()))
+                    .findFirst()
+                    .ifPresent(carrier ->
+                            drafts.add(
+                                    query(
+                                            request,
+                                            carrier.format(),
+                                            request.settings(Optional.of(carrier)),
+                                            snakeCase(carrier.name()),
+                                            table)));
+            assigned.ifPresent(path -> {
+                var write = request.settings(Optional.empty());
+                write.put("save", Map.of("id", path));
+                drafts.add(query(request, IdFormat.TEXT, write, "id", table));
+            });
+        }
+        return drafts;
+    }
+
+    private static WorkloadDraft query(
+            SampleRequest request,
+            IdFormat id,
+            Map<String, Object> write,
+            String column,
+            String table) {
+        return new WorkloadDraft(
+                request,
+                id,
+                write,
+                Map.of("query", "select %s from %s".formatted(column, table)),
+                Source.TABLE,
+                "table " + table);
+    }
+
+    private static List<WorkloadDraft> byTopic(SampleRequest request, String topic) {
+        return request.carriers().stream()
+                .filter(it -> !request.route().headers().contains(it.name()))
+                .limit(1)
+                .map(carrier -> {
+                    var list = new LinkedHashMap<String, Object>();
+                    list.put("topic", topic);
+                    list.put("ids", "$.." + carrier.name());
+                    return new WorkloadDraft(
+                            request,
+                            carrier.format(),
+                            request.settings(Optional.of(carrier)),
+                            list,
+                            Source.TOPIC,
+                            "topic " + topic);
+                })
+                .toList();
+    }
+
+    private static String snakeCase(String name) {
+        return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])|-", "_").toLowerCase(Locale.ROOT);
+    }
+
+    /// The invariant that a correct service satisfies. Delivery to a topic is usually at least
+    /// once.
+    String check() {
+        return source == Source.TOPIC ? "at-least-once" : "exactly-once";
+    }
+}

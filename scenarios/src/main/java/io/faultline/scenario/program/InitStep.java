@@ -1,0 +1,22 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.Setting;
+import io.faultline.scenario.format.Literal;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A command that runs to completion before a program first starts, with the program's class path,
+/// environment and files.
+public record InitStep(
+        @Setting("the main class; default: the program's") Optional<String> main,
+        @Setting("the arguments of main") List<Literal> arguments) {
+
+    public InitStep {
+        arguments = List.copyOf(arguments);
+        if (main.isEmpty() && arguments.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a step must have arguments or main, as in { arguments: [db, migrate] }");
+        }
+    }
+}
