@@ -9,6 +9,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 
 import java.util.ArrayList;
@@ -50,8 +51,11 @@ public final class CrashLoop {
     private record Exit(int code, String cause) {}
 
     private CrashLoop(Scenario scenario) {
-        scenario.programs().ifPresent(programs -> unstarted.addAll(programs.hosts()));
-        unstarted.stream()
+        var hosts = scenario.programs().map(Programs::hosts).orElse(List.of());
+        hosts.stream()
+                .filter(host -> !waitsForInitSteps(scenario.programs().orElseThrow(), host))
+                .forEach(unstarted::add);
+        hosts.stream()
                 .filter(host ->
                         scenario.expect().observed().stream()
                                 .noneMatch(it ->
@@ -62,6 +66,13 @@ public final class CrashLoop {
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
                 .forEach(host -> servers.add(host.name()));
+    }
+
+    /// Such a replica never starts if a step fails, so no program can usefully wait for it.
+    private static boolean waitsForInitSteps(Programs programs, String host) {
+        var program = programs.programOn(host).orElseThrow();
+        return programs.whole(program).before().isPresent()
+                && !programs.hosts(program).getFirst().equals(host);
     }
 
     /// Stops a simulation at the exit that completes a loop.
