@@ -19,7 +19,7 @@ import com.tngtech.archunit.library.dependencies.SliceRule;
 import io.faultline.scenario.program.Libraries;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.Project;
+import io.faultline.scenario.program.ProjectModules;
 import io.faultline.scenario.program.ServiceClassPath;
 import io.faultline.scenario.program.SourceFile;
 
@@ -149,7 +149,7 @@ class ArrowsTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(
                         Libraries.class,
-                        Project.class,
+                        ProjectModules.class,
                         SourceFile.class,
                         ServiceClassPath.class,
                         ProgramDirectories.class)

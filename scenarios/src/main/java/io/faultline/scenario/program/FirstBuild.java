@@ -57,7 +57,7 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
 
     private static FirstBuild of(Project project, Consumer<String> progress) {
         MavenCommand.searchFrom(Path.of(project.directory()));
-        return new FirstBuild(project, project.modules(progress));
+        return new FirstBuild(project, new ProjectModules(project).modules(progress));
     }
 
     /// Selects the Maven profile that has the database driver, and skips a front end's build.

@@ -96,7 +96,7 @@ final class ProjectSettings {
     private Optional<ProjectModule> build(Project project, Place place) {
         try {
             MavenCommand.searchFrom(Path.of(project.directory()));
-            return Optional.of(project.module(inputs.remarks()));
+            return Optional.of(new ProjectModules(project).module(inputs.remarks()));
         } catch (IllegalArgumentException e) {
             inputs.problems().add(place, e.getMessage());
             return Optional.empty();

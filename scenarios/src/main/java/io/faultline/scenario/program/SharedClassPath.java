@@ -38,7 +38,7 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
         }
         return joined(
                 program.project()
-                        .map(project -> project.module().classPath())
+                        .map(project -> new ProjectModules(project).module().classPath())
                         .or(program::classPath)
                         .or(this::classPath),
                 libraries(program));

@@ -49,7 +49,7 @@ class BuildSettingsTest {
                 new Project("" + files.directory, Optional.of(List.of("-Pprod")), Optional.of(13));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> project.module(files.environment(), _ -> {}))
+                .isThrownBy(() -> new ProjectModules(project).module(files.environment(), _ -> {}))
                 .withMessageContaining(wanted + " -Pprod;");
     }
 

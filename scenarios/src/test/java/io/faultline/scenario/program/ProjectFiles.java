@@ -57,7 +57,7 @@ final class ProjectFiles {
     }
 
     ProjectModule module() {
-        return new Project(directory).module(environment(), builds::add);
+        return new ProjectModules(new Project(directory)).module(environment(), builds::add);
     }
 
     /// The text of a file on the class path after a build; null if there is none.

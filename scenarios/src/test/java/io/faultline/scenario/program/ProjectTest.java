@@ -131,7 +131,7 @@ class ProjectTest {
                         </dependencies>
                         """));
         runsAndRebuildsOnlyAfterAChange("../app");
-        assertThat(new Project(root.resolve("app")).module().classPath())
+        assertThat(new ProjectModules(new Project(root.resolve("app"))).module().classPath())
                 .contains("junit-jupiter-api-5.14.4.jar")
                 .doesNotContain("opentest4j", "junit-jupiter-params");
 
@@ -163,7 +163,7 @@ class ProjectTest {
                         "lib",
                         "<parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version><relativePath>../parent</relativePath></parent>"));
 
-        assertThat(new Project(root.resolve("lib")).module().mainClasses())
+        assertThat(new ProjectModules(new Project(root.resolve("lib"))).module().mainClasses())
                 .containsExactly("framework.Main");
     }
 

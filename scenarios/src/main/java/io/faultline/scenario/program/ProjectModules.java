@@ -1,0 +1,106 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.format.Names;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/// The compiled modules of a [Project]. Its own build tool compiles it and resolves its
+/// dependencies. The result is cached by the inputs of the build, so seeds, workers and later
+/// commands share it.
+public final class ProjectModules {
+    /// The latest build of each project that this JVM has checked. The keys have real paths.
+    private static final Map<Project, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
+
+    private final Project project;
+
+    public ProjectModules(Project project) {
+        this.project = project;
+    }
+
+    /// The module that [#module(Consumer)] last returned. The inputs are checked when a scenario is
+    /// read, and not again for each of its runs.
+    ///
+    /// @throws IllegalArgumentException if the build fails, or there is no such module
+    public ProjectModule module() {
+        var real = realDirectory();
+        var known = CHECKED.get(project.in(real));
+        return known != null && known.exists() ? choose(real, known.modules()) : module(_ -> {});
+    }
+
+    /// The module to run: the project itself, or its only submodule with a main class. The project
+    /// is built if its inputs have changed.
+    ///
+    /// @param progress takes a sentence before the build tool starts
+    /// @throws IllegalArgumentException if the build fails, or there is no such module
+    public ProjectModule module(Consumer<String> progress) {
+        return module(BuildEnvironment.current(), progress);
+    }
+
+    ProjectModule module(BuildEnvironment environment, Consumer<String> progress) {
+        return choose(realDirectory(), modules(environment, progress));
+    }
+
+    /// All modules in and below the directory. The project is built if its inputs have changed.
+    ///
+    /// @throws IllegalArgumentException if the build fails
+    public List<ProjectModule> modules(Consumer<String> progress) {
+        return modules(BuildEnvironment.current(), progress);
+    }
+
+    private List<ProjectModule> modules(BuildEnvironment given, Consumer<String> progress) {
+        var real = realDirectory();
+        var environment =
+                project.jdk()
+                        .map(version ->
+                                given.withJdk(new BuildJdks(given, progress).require(version)))
+                        .orElse(given);
+        boolean isForced =
+                BuildCache.isForced(environment) && !CHECKED.containsKey(project.in(real));
+        try {
+            var build = ProjectBuild.of(real, project.arguments().orElse(List.of()), environment);
+            var snapshot = new BuildCache(build, progress).current(isForced);
+            CHECKED.put(project.in(real), snapshot);
+            return snapshot.modules();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path realDirectory() {
+        if (!Project.isIn(Path.of(project.directory()))) {
+            throw new IllegalArgumentException(
+                    "project must be a directory with a pom.xml, build.gradle or build.gradle.kts;"
+                            + " got "
+                            + project.directory());
+        }
+        try {
+            return Path.of(project.directory()).toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ProjectModule choose(Path root, List<ProjectModule> modules) {
+        var runnable = modules.stream().filter(it -> !it.mainClasses().isEmpty()).toList();
+        var candidates = runnable.isEmpty() ? modules : runnable;
+        if (candidates.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the build of %s produced no classes; project must name a module with sources"
+                            .formatted(root));
+        }
+        var own = candidates.stream().filter(it -> it.directory().equals(root)).findFirst();
+        if (own.isEmpty() && candidates.size() > 1) {
+            var names = candidates.stream().map(it -> "" + root.relativize(it.directory()));
+            throw new IllegalArgumentException(
+                    "%s has several modules that could run; choose the directory of one: %s"
+                            .formatted(root, Names.listed(names.toList())));
+        }
+        return own.orElse(candidates.getFirst());
+    }
+}
