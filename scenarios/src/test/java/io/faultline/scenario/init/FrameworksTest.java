@@ -56,7 +56,7 @@ class FrameworksTest {
         var arguments =
                 new ArrayList<>(
                         List.of("run", "" + scenario, "--out", "" + directory.resolve("out")));
-        Stream.concat(Stream.of("swarm.faults=0", "phases.chaos=8s"), Stream.of(settings))
+        Stream.concat(Stream.of("swarm=null", "phases.chaos=8s"), Stream.of(settings))
                 .forEach(it -> arguments.addAll(List.of("--set", it)));
         return faultline(arguments.toArray(String[]::new));
     }
@@ -87,7 +87,7 @@ class FrameworksTest {
                 "DROP TABLE absent");
 
         assertThat(faultline("init", "" + scenario).output())
-                .contains("failed:", "faultline.yaml:4:", "\"absent\" does not exist")
+                .contains("failed:", "faultline.yaml:5:", "\"absent\" does not exist")
                 .doesNotContain("ready:");
         assertThat(scenario).exists();
     }
