@@ -79,6 +79,7 @@
 
     <!-- The backing services, which Maven fetches when a scenario first uses one. -->
     <h2.version>2.4.240</h2.version>
+    <jedis.version>7.5.3</jedis.version>
     <jedis-mock.version>1.1.17</jedis-mock.version>
     <kafka.version>4.1.1</kafka.version>
     <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
@@ -115,6 +116,7 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
+      <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version></dependency>

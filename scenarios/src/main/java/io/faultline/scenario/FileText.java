@@ -80,7 +80,7 @@ public final class FileText {
                         ? files.with("project", changed(project, "directory", places))
                         : changed(files, "project", places);
         return changed(
-                changed(built, "classPath", places),
+                changed(changed(built, "directory", places), "classPath", places),
                 "main",
                 main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
     }

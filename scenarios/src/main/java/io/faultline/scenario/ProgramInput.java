@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.CommandProgram;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramFiles;
@@ -8,6 +9,7 @@ import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.service.ServerSettings;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,6 +62,15 @@ public record ProgramInput(String role, Path place) {
     }
 
     private static Stream<ProgramInput> ofVersion(ProgramCode code) {
+        if (code.settings().command().isPresent()) {
+            var role = code.name() + code.version().map(" in version %s"::formatted).orElse("");
+            return new CommandProgram(code.settings())
+                    .inputs()
+                    .map(it ->
+                            new ProgramInput(
+                                    Files.isDirectory(it) ? role + "/" + it.getFileName() : role,
+                                    it));
+        }
         var places = code.givenPlaces();
         var suffix = code.version().map(" of version %s"::formatted).orElse("");
         return Stream.of(

@@ -165,7 +165,9 @@ public record Programs(
     public ProgramLaunch launch(String name, ProgramSettings settings) {
         return new ProgramLaunch(
                 settings,
-                jvmOptions.filter(_ -> service(name).isEmpty()).orElse(List.of()),
+                jvmOptions
+                        .filter(_ -> service(name).isEmpty() && settings.command().isEmpty())
+                        .orElse(List.of()),
                 enableAssertions.orElse(false),
                 startDate.map(StartDateSetting::instant));
     }

@@ -230,8 +230,9 @@ class ProgramsTest {
                 "programs.yaml:5:18: zk1: a service must not have main, arguments, before, project,"
                         + " classPath, libraries or versions; remove them, or remove service");
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> read(REST + "programs: { zk: { service: redis, replicas: 2 } }"))
-                .withMessageContaining("replicas of redis must be 1");
+                .isThrownBy(
+                        () -> read(REST + "programs: { zk: { service: mariadb, replicas: 2 } }"))
+                .withMessageContaining("replicas of mariadb must be 1");
     }
 
     @Test
@@ -288,9 +289,9 @@ class ProgramsTest {
                         + " lower-case letters, digits and dashes; got 'Client'");
         refuses(
                 REST + "programs: { zk1: {} }",
-                "programs.yaml:5:18: zk1: a program must have service, project (a Maven or Gradle"
-                    + " directory), main (a fully qualified class name), like (another program), or"
-                    + " a single jar with a Main-Class as its classPath");
+                "programs.yaml:5:18: zk1: a program must have service, command, project (a Maven or"
+                        + " Gradle directory), main (a fully qualified class name), like (another"
+                        + " program), or a single jar with a Main-Class as its classPath");
         refuses(
                 REST + "programs: { zk1: { main: SERVER } }\ntopology: { partitions: 3 }",
                 "programs.yaml:6:25: a scenario with programs must not have shards; remove"

@@ -8,6 +8,7 @@ import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.supervisor.Supervisor;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +72,18 @@ final class ServerScenarios {
             System.out.println("SKIPPED a test with a real server: " + e.getMessage());
             abort(e.getMessage());
         }
+    }
+
+    /// Skips the test if native programs cannot run, unless the build requires them.
+    static void assumeSupervisor() {
+        Supervisor.obstacle()
+                .ifPresent(why -> {
+                    if (Boolean.getBoolean("servers.required")) {
+                        throw new AssertionError(why);
+                    }
+                    System.out.println("SKIPPED a test with a native program: " + why);
+                    abort(why);
+                });
     }
 
     /// The lines that a host has printed.

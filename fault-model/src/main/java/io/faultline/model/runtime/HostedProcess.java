@@ -20,7 +20,10 @@ import io.faultline.model.runtime.net.NetworkStack;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /// The life cycle that all programs share: one start after another, as faults stop and restart
 /// their node.
@@ -34,22 +37,36 @@ abstract class HostedProcess extends Guest {
     private ProgramDisk disk;
     private int starts;
 
+    /// Whether it was asked to terminate and has not been restarted yet.
     private boolean isTerminated;
 
     private boolean hasListened;
 
+    private final World world;
+
+    /// How many of the steps that precede the program have succeeded on this host.
+    private int stepsDone;
+
+    /// The other replicas that wait for these steps.
+    private final Set<HostedProcess> waiting = new LinkedHashSet<>();
+
     /// The settings that do not depend on the kind of program, as in [ProcessSpec].
+    ///
+    /// @param steps how many commands the first replica runs before any replica starts the program
     record Lifetime(
             NodeId node,
             Optional<Path> folder,
             FileSystemModel fileSystem,
             Duration starts,
-            Optional<Duration> restartAfter) {}
+            Optional<Duration> restartAfter,
+            NodeId firstReplica,
+            int steps) {}
 
     HostedProcess(String name, World world, Lifetime lifetime) {
         super(name, world.node(lifetime.node));
         this.network = NameService.of(world).stack(host());
         this.lifetime = lifetime;
+        this.world = world;
         var requests = RequestLog.of(world);
         this.printed = new OutputObserver(line -> requests.take(name, line));
         this.disks = HostDisks.of(world);
@@ -58,23 +75,11 @@ abstract class HostedProcess extends Guest {
         disks.use(lifetime.node.name(), lifetime.fileSystem);
     }
 
-    /// Starts the program.
+    /// Starts the program, or one of the steps that precede it.
     ///
     /// @param start 1 for the first time
-    abstract void launch(int start);
-
-    /// Whether nothing has to happen before the first start. Otherwise, the subclass calls
-    /// [#scheduleFirstStart] later.
-    @NonEvent
-    boolean mayStart() {
-        return true;
-    }
-
-    /// Whether it was asked to terminate and has not been restarted yet.
-    @NonEvent
-    boolean isTerminated() {
-        return isTerminated;
-    }
+    /// @param step the index of the step
+    abstract void launch(int start, OptionalInt step);
 
     /// Asks the running program to stop.
     abstract void terminate();
@@ -123,19 +128,64 @@ abstract class HostedProcess extends Guest {
         if (!host().isUp() || host().incarnation() != incarnation) {
             return;
         }
-        if (starts == 0 && !mayStart()) {
+        if (starts == 0 && awaitsFirstReplica()) {
             return;
         }
         if (disk == null && lifetime.folder.isPresent()) {
             disk = new ProgramDisk(this, lifetime.folder.orElseThrow(), disks);
         }
         Kronos.observe(new ProgramStarted(++starts));
-        launch(starts);
+        launch(starts, nextStep());
+    }
+
+    @NonEvent
+    private OptionalInt nextStep() {
+        return stepsDone < lifetime.steps && lifetime.node.equals(lifetime.firstReplica)
+                ? OptionalInt.of(stepsDone)
+                : OptionalInt.empty();
+    }
+
+    @NonEvent
+    private boolean awaitsFirstReplica() {
+        if (lifetime.steps == 0) {
+            return false;
+        }
+        var first =
+                world.node(lifetime.firstReplica)
+                        .residents(HostedProcess.class)
+                        .filter(it -> it != this && it.nextStep().isPresent())
+                        .findFirst();
+        first.ifPresent(it -> it.waiting.add(this));
+        return first.isPresent();
+    }
+
+    /// Continues after a step, unless a fault has ended the process since.
+    public void stepSucceeded(int start, int incarnation) {
+        if (starts == start && host().isUp() && host().incarnation() == incarnation) {
+            launch(starts, nextStep());
+        }
+    }
+
+    @NonEvent
+    private void completeStep() {
+        stepsDone++;
+        if (nextStep().isEmpty()) {
+            waiting.forEach(HostedProcess::scheduleFirstStart);
+            waiting.clear();
+        }
+        int start = starts;
+        int incarnation = host().incarnation();
+        Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> this.stepSucceeded(start, incarnation));
     }
 
     /// The program has ended by itself.
     void exited(int code) {
         printed.end();
+        // A step that has handled SIGTERM may exit with 0 before its work is done.
+        if (code == 0 && nextStep().isPresent() && !isTerminated && !host().isLeaving()) {
+            completeStep();
+            return;
+        }
         Kronos.observe(new ProgramExited(code));
         if (host().isLeaving()) {
             host().stopOnceDone(host().incarnation());
@@ -197,6 +247,7 @@ abstract class HostedProcess extends Guest {
     @Override
     @NonEvent
     public void nodeWiped() {
+        stepsDone = 0;
         if (disk != null) {
             disk.renew();
         }

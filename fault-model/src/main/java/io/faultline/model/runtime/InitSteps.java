@@ -15,8 +15,4 @@ public record InitSteps(Optional<NodeId> host, List<Step> steps) {
 
     /// @param main empty for the program's own main class
     public record Step(Optional<String> main, List<String> arguments) {}
-
-    List<Step> on(NodeId node) {
-        return host.equals(Optional.of(node)) ? steps : List.of();
-    }
 }

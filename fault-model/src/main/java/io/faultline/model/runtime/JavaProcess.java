@@ -13,9 +13,7 @@ import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.runtime.launch.ProcessLaunch;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,14 +31,6 @@ class JavaProcess extends HostedProcess implements Upgradable {
     private Set<String> stuck = Set.of();
     private boolean hangs;
 
-    /// How many of the steps that precede the program have succeeded on this host.
-    private int stepsDone;
-
-    /// The other replicas that wait for these steps.
-    private final List<JavaProcess> waiting = new ArrayList<>();
-
-    private final World world;
-
     JavaProcess(String name, World world, ProcessSpec command) {
         super(
                 name,
@@ -50,9 +40,11 @@ class JavaProcess extends HostedProcess implements Upgradable {
                         command.folder(),
                         command.fileSystem(),
                         command.starts(),
-                        command.restartAfter()));
+                        command.restartAfter(),
+                        command.before().host().orElse(command.node()),
+                        command.before().steps().size()));
         this.command = command;
-        this.world = world;
+
         command.launch().startDate().ifPresent(startDate()::set);
     }
 
@@ -69,37 +61,15 @@ class JavaProcess extends HostedProcess implements Upgradable {
     }
 
     @Override
-    @NonEvent
-    boolean mayStart() {
-        var runner =
-                command.before()
-                        .host()
-                        .filter(node -> !node.equals(command.node()))
-                        .flatMap(node -> world.node(node).residents(JavaProcess.class).findFirst())
-                        .filter(process -> process.nextStep().isPresent());
-        runner.filter(process -> !process.waiting.contains(this))
-                .ifPresent(process -> process.waiting.add(this));
-        return runner.isEmpty();
-    }
-
-    @NonEvent
-    private Optional<InitSteps.Step> nextStep() {
-        return command.before().on(command.node()).stream().skip(stepsDone).findFirst();
-    }
-
-    @Override
-    void launch(int start) {
-        launchNext();
-    }
-
-    /// Starts the next step, or else the program.
-    @NonEvent
-    private void launchNext() {
+    void launch(int start, OptionalInt step) {
         hangs = false;
         if (disk() != null) {
             disk().showApplication(command.launch().directories());
         }
-        var next = nextStep().map(command::of).orElse(command);
+        var next =
+                step.isPresent()
+                        ? command.of(command.before().steps().get(step.getAsInt()))
+                        : command;
         var launch = new ProcessLaunch(next.launch(), next.node().name(), startDate());
         var loader = LoaderPool.loader(next, launch);
         jvm =
@@ -109,18 +79,6 @@ class JavaProcess extends HostedProcess implements Upgradable {
                         loader,
                         () -> main(next, loader, launch));
         lookLater(jvm);
-    }
-
-    /// Continues after a step, unless a fault has ended the process since.
-    public void stepSucceeded(GuestJvm step, int incarnation) {
-        if (jvm != step || !host().isUp() || host().incarnation() != incarnation) {
-            return;
-        }
-        if (isTerminated()) {
-            exited(0);
-        } else {
-            launchNext();
-        }
     }
 
     @NonEvent
@@ -180,26 +138,7 @@ class JavaProcess extends HostedProcess implements Upgradable {
     private void ended(int code) {
         jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
         jvm.kill(); // Nothing of it is left.
-        if (code != 0 || nextStep().isEmpty()) {
-            exited(code);
-            return;
-        }
-        stepsDone++;
-        printed().end();
-        if (nextStep().isEmpty()) {
-            waiting.forEach(JavaProcess::scheduleFirstStart);
-            waiting.clear();
-        }
-        var step = jvm;
-        int incarnation = host().incarnation();
-        Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> this.stepSucceeded(step, incarnation));
-    }
-
-    @Override
-    @NonEvent
-    public void nodeWiped() {
-        super.nodeWiped();
-        stepsDone = 0;
+        exited(code);
     }
 
     private static void main(ProcessSpec command, ProgramLoader loader, ProcessLaunch launch) {

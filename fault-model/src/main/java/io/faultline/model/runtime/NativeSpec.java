@@ -9,6 +9,7 @@ import io.faultline.model.runtime.disk.FileSystemModel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 /// @param folder the real directory that is the host's root
 /// @param starts as in [ProcessSpec], like `restartAfter`, `stepTime` and `fileSystem`
 /// @param startDate what all clocks show when the run begins, unless it is the default
+/// @param firstReplica the host that runs the steps before the program
+/// @param versions the other versions to which a restart can switch, by name
 public record NativeSpec(
         NodeId node,
         NativeLaunch launch,
@@ -25,7 +28,9 @@ public record NativeSpec(
         Optional<Duration> restartAfter,
         Duration stepTime,
         FileSystemModel fileSystem,
-        Optional<Instant> startDate)
+        Optional<Instant> startDate,
+        NodeId firstReplica,
+        Map<String, NativeLaunch> versions)
         implements OwnActor {
     /// One that starts with the run, and is not restarted if it exits.
     public NativeSpec(NodeId node, NativeLaunch launch, Path folder) {
@@ -37,7 +42,9 @@ public record NativeSpec(
                 Optional.empty(),
                 Duration.ZERO,
                 FileSystemModel.LINUX,
-                Optional.empty());
+                Optional.empty(),
+                node,
+                Map.of());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.faultline.jdk.Sockets;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.World;
+import io.faultline.model.cluster.Upgradable;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.model.runtime.disk.HostDisks;
@@ -14,10 +15,11 @@ import io.faultline.supervisor.file.HostFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// The events of a [NativeSpec].
 @Entity
-class SupervisedProcess extends HostedProcess {
+class SupervisedProcess extends HostedProcess implements Upgradable {
     /// How many nanoseconds a graceful stop may take before the program is killed, as with `docker
     /// stop`.
     private static final long STOP_TIMEOUT = 10_000_000_000L;
@@ -32,6 +34,7 @@ class SupervisedProcess extends HostedProcess {
     /// The real directory of `/dev/shm`, which is empty at each start.
     private final Path memory;
 
+    private NativeLaunch launch;
     private HostFiles files;
     private NativePlatform platform;
     private Supervisor supervisor;
@@ -47,7 +50,10 @@ class SupervisedProcess extends HostedProcess {
                         Optional.of(spec.folder()),
                         spec.fileSystem(),
                         spec.starts(),
-                        spec.restartAfter()));
+                        spec.restartAfter(),
+                        spec.firstReplica(),
+                        spec.launch().before().size()));
+        this.launch = spec.launch();
         this.spec = spec;
         disks = HostDisks.of(world);
         requests = RequestLog.of(world);
@@ -57,16 +63,15 @@ class SupervisedProcess extends HostedProcess {
     }
 
     @Override
-    void launch(int start) {
+    void launch(int start, OptionalInt step) {
         if (files == null) {
-            files = new HostFiles(root, memory, spec.launch().template());
+            files = new HostFiles(root, memory, launch.template());
             disks.completeBeforeCopy(spec.node().name(), files::copyAll);
         }
         FileTree.empty(memory);
         platform = new NativePlatform(this, spec.stepTime());
         filter =
-                spec.launch()
-                        .filter()
+                launch.filter()
                         .map(it ->
                                 it.open(
                                         network(),
@@ -74,11 +79,13 @@ class SupervisedProcess extends HostedProcess {
                                         action -> platform.after(0, action),
                                         requests));
         var defaults = new HashMap<>(ResolverFiles.generate(network(), root));
-        defaults.putAll(spec.launch().defaults());
+        defaults.putAll(launch.defaults());
         supervisor =
                 new Supervisor(
                         platform,
-                        start == 1 ? spec.launch().first() : spec.launch().again(),
+                        step.isPresent()
+                                ? spec.launch().before().get(step.getAsInt())
+                                : start == 1 ? launch.first() : launch.again(),
                         files,
                         defaults);
     }
@@ -102,7 +109,7 @@ class SupervisedProcess extends HostedProcess {
     @Override
     void terminate() {
         var stopping = supervisor;
-        stopping.signal(spec.launch().stopSignal());
+        stopping.signal(launch.stopSignal());
         platform.after(STOP_TIMEOUT, () -> stopping.signal(SIGKILL));
     }
 
@@ -138,6 +145,15 @@ class SupervisedProcess extends HostedProcess {
     public void clockChanged() {
         if (supervisor != null) {
             supervisor.clockChanged();
+        }
+    }
+
+    @Override
+    @NonEvent
+    public void install(String version) {
+        launch = spec.versions().get(version);
+        if (files != null) {
+            files.replaceTemplate(launch.template());
         }
     }
 

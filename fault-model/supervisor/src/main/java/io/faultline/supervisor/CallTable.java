@@ -113,7 +113,7 @@ final class CallTable {
                 SystemCall.PKEY_ALLOC,
                 SystemCall.PREADV2,
                 SystemCall.PWRITEV2);
-        on(_ -> -Errno.EINVAL, SystemCall.SPLICE, SystemCall.SENDFILE);
+        on(_ -> -Errno.EINVAL, SystemCall.SPLICE);
         on(
                 _ -> -Errno.EOPNOTSUPP,
                 SystemCall.GETXATTR,
@@ -153,6 +153,11 @@ final class CallTable {
         on(time::setitimer, SystemCall.SETITIMER);
         on(time::timerfdCreate, SystemCall.TIMERFD_CREATE);
         on(time::timerfdSettime, SystemCall.TIMERFD_SETTIME);
+        var timers = new TimerCalls(kernel);
+        on(timers::create, SystemCall.TIMER_CREATE);
+        on(timers::set, SystemCall.TIMER_SETTIME);
+        on(call -> timers.get(call, call.arg(1)), SystemCall.TIMER_GETTIME);
+        on(timers::delete, SystemCall.TIMER_DELETE);
     }
 
     private void addProcesses(ProcessCalls processes) {
@@ -212,6 +217,7 @@ final class CallTable {
         on(call -> machine.setIds(call, 3), SystemCall.SETRESUID, SystemCall.SETRESGID);
         on(_ -> MachineCalls.DEFAULT_PRIORITY, SystemCall.GETPRIORITY);
         on(machine::schedGetparam, SystemCall.SCHED_GETPARAM);
+        on(machine::capget, SystemCall.CAPGET);
         on(machine::getrandom, SystemCall.GETRANDOM);
         on(machine::uname, SystemCall.UNAME);
         on(machine::sysinfo, SystemCall.SYSINFO);
@@ -249,9 +255,11 @@ final class CallTable {
         on(call -> transfers.writeAt(call, GuestBuffers.single(call)), SystemCall.PWRITE64);
         on(call -> transfers.writeAt(call, GuestBuffers.vector(call)), SystemCall.PWRITEV);
         on(call -> call.description(0).seek(call.arg(1), call.intArg(2)), SystemCall.LSEEK);
+        on(transfers::sendfile, SystemCall.SENDFILE);
         var messages = new MessageCalls(kernel, transfers);
         on(messages::recvfrom, SystemCall.RECVFROM);
         on(messages::recvmsg, SystemCall.RECVMSG);
+        on(messages::recvmmsg, SystemCall.RECVMMSG);
         on(messages::sendto, SystemCall.SENDTO);
         on(messages::sendmsg, SystemCall.SENDMSG);
         on(messages::sendmmsg, SystemCall.SENDMMSG);
@@ -331,14 +339,12 @@ final class CallTable {
         on(call -> entries.symlink(call, plain(call, 1)), SystemCall.SYMLINK);
         on(call -> entries.symlink(call, at(call, 1)), SystemCall.SYMLINKAT);
         on(call -> entries.chmod(call, plain(call, 0), call.intArg(1)), SystemCall.CHMOD);
-        on(call -> entries.chmod(call, itself(call), call.intArg(1)), SystemCall.FCHMOD);
+
         on(call -> entries.chmod(call, at(call, 0), call.intArg(2)), SystemCall.FCHMODAT);
         on(call -> entries.chown(call, 1), SystemCall.CHOWN, SystemCall.LCHOWN, SystemCall.FCHOWN);
         on(call -> entries.chown(call, 2), SystemCall.FCHOWNAT);
         on(call -> entries.utime(call, plain(call, 0)), SystemCall.UTIME);
-        on(
-                call -> entries.utimensat(call, call.arg(1) == 0 ? itself(call) : at(call, 0)),
-                SystemCall.UTIMENSAT);
+        on(entries::utimensat, SystemCall.UTIMENSAT);
         on(call -> entries.truncate(call, plain(call, 0)), SystemCall.TRUNCATE);
     }
 
@@ -356,6 +362,7 @@ final class CallTable {
 
     private void addFiles(FileCalls files) {
         on(files::fstat, SystemCall.FSTAT);
+        on(files::fchmod, SystemCall.FCHMOD);
         on(files::getdents, SystemCall.GETDENTS64);
         on(files::ftruncate, SystemCall.FTRUNCATE);
         on(files::fallocate, SystemCall.FALLOCATE);

@@ -2,10 +2,12 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.EventCounter;
 import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.PipeEnd;
+import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.List;
@@ -123,17 +125,19 @@ record DescriptorCalls(Kernel kernel) {
 
     long socketpair(Call call) {
         int flags = call.intArg(1);
-        if ((flags & NetworkCalls.TYPE_BITS) != NetworkCalls.SOCK_STREAM) {
-            throw kernel.unsupported("a socket pair that is not a stream", Errno.EPROTONOSUPPORT);
-        }
+        ErrnoException.failIf(call.intArg(0) != SocketAddresses.AF_UNIX, Errno.EOPNOTSUPP);
         return addPair(
                 call,
                 call.arg(3),
-                PipeEnd.socketPair(flags & OpenFlags.NON_BLOCKING, kernel.scheduler()::recheck),
+                UnixSocket.pair(
+                        UnixSocket.Type.of(flags & NetworkCalls.TYPE_BITS),
+                        flags & OpenFlags.NON_BLOCKING,
+                        kernel.scheduler()::recheck),
                 flags);
     }
 
-    private static long addPair(Call call, long address, List<PipeEnd> ends, int flags) {
+    private static long addPair(
+            Call call, long address, List<? extends Description> ends, int flags) {
         var numbers = Abi.struct(2 * Integer.BYTES);
         ends.forEach(end -> numbers.putInt(call.process.descriptors.add(end, flags)));
         call.memory.write(address, numbers);

@@ -2,6 +2,7 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.file.MountTable.Location;
+import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
@@ -81,16 +82,21 @@ record EntryCalls(Kernel kernel, PathCalls paths) {
         return 0;
     }
 
-    long utimensat(Call call, PathArgument path) {
+    /// Without a path, it applies to the descriptor.
+    long utimensat(Call call) {
         long modified = call.arg(2) + TIMESPEC_SIZE;
         long fraction = call.arg(2) == 0 ? UTIME_NOW : call.memory.readLong(modified + Long.BYTES);
-        if (fraction != UTIME_OMIT) {
+        if (fraction == UTIME_OMIT) {
+            return 0;
+        }
+        long time = fraction == UTIME_NOW ? kernel.clock().realtime() : call.timespec(modified);
+        if (call.arg(1) != 0) {
+            var path = new PathArgument(call.intArg(0), call.pathArg(1));
             kernel.files()
                     .setModified(
-                            paths.resolve(call, path, !call.hasFlag(3, PathCalls.NO_FOLLOW)),
-                            fraction == UTIME_NOW
-                                    ? kernel.clock().realtime()
-                                    : call.timespec(modified));
+                            paths.resolve(call, path, !call.hasFlag(3, PathCalls.NO_FOLLOW)), time);
+        } else if (call.description(0) instanceof OpenFile file) {
+            file.setModified(time);
         }
         return 0;
     }

@@ -2,6 +2,7 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.Directory;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.OpenFile;
@@ -40,9 +41,16 @@ record FileCalls(Kernel kernel) {
         return 0;
     }
 
+    long fchmod(Call call) {
+        if (call.description(0) instanceof OpenFile file) {
+            file.setPermissions(call.intArg(1));
+        }
+        return 0;
+    }
+
     long getdents(Call call) {
         var entries =
-                call.description(0, OpenFile.class, Errno.ENOTDIR).readEntries(call.intArg(2));
+                call.description(0, Directory.class, Errno.ENOTDIR).readEntries(call.intArg(2));
         call.memory.write(call.arg(1), entries);
         return entries.length;
     }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// A process of a host.
 final class GuestProcess {
@@ -52,6 +54,12 @@ final class GuestProcess {
     /// `ITIMER_REAL`; null until it is first set.
     IntervalTimer alarm;
 
+    /// Those of `timer_create`, by id.
+    final SortedMap<Integer, TimerCalls.PosixTimer> timers = new TreeMap<>();
+
+    /// When it was created, on the monotonic clock.
+    long started;
+
     /// The call that waits until this process executes a program or ends.
     Call vforkCall;
 
@@ -81,6 +89,11 @@ final class GuestProcess {
 
     int parentId() {
         return parent == null ? ProcessTable.INIT : parent.id;
+    }
+
+    void deleteTimers() {
+        timers.values().forEach(it -> it.timer().cancel());
+        timers.clear();
     }
 
     boolean hasExited() {

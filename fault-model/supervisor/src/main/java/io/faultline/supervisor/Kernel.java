@@ -29,6 +29,7 @@ final class Kernel {
     private final GuestFileSystem files;
     private final SystemFiles systemFiles;
     private final DiskMappings mappings;
+    private final UnixNames unixNames = new UnixNames(this);
     private final CallTable calls;
     private final Set<String> refusals = new HashSet<>();
 
@@ -130,6 +131,10 @@ final class Kernel {
 
     DiskMappings mappings() {
         return mappings;
+    }
+
+    UnixNames unixNames() {
+        return unixNames;
     }
 
     CallTable calls() {

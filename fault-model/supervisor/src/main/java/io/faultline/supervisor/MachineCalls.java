@@ -18,6 +18,7 @@ record MachineCalls(Kernel kernel) {
     /// What the raw `getpriority` returns for a nice value of 0.
     static final int DEFAULT_PRIORITY = 20;
 
+    private static final int CAPABILITY_VERSION_1 = 0x1998_0330;
     private static final int LONGEST_RANDOM = 1 << 20;
     private static final int UTSNAME_FIELD = 65;
     private static final int SYSINFO_SIZE = 112;
@@ -42,6 +43,14 @@ record MachineCalls(Kernel kernel) {
             ErrnoException.failIf(
                     call.intArg(i) != GuestLauncher.USER && call.intArg(i) != -1, Errno.EPERM);
         }
+        return 0;
+    }
+
+    /// An ordinary user has no capabilities.
+    long capget(Call call) {
+        call.memory.write(
+                call.arg(1),
+                new byte[call.memory.readInt(call.arg(0)) == CAPABILITY_VERSION_1 ? 12 : 24]);
         return 0;
     }
 

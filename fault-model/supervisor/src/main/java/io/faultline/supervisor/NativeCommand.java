@@ -10,14 +10,16 @@ import java.util.TreeMap;
 
 /// The first process of a host.
 ///
-/// @param arguments beginning with the absolute path of the executable
+/// @param arguments beginning with the path of the executable
 /// @param installations real directories that guests can read under their real names, besides those
 ///   of the operating system
+/// @param directory its working directory
 /// @param spinLimit how much real processor time a thread may use between two system calls
 public record NativeCommand(
         List<String> arguments,
         Map<String, String> environment,
         List<Path> installations,
+        String directory,
         Duration spinLimit) {
     private static final Duration SPIN_LIMIT = Duration.ofSeconds(20);
 
@@ -29,7 +31,12 @@ public record NativeCommand(
 
     public NativeCommand(
             List<String> arguments, Map<String, String> environment, List<Path> installations) {
-        this(arguments, environment, installations, SPIN_LIMIT);
+        this(arguments, environment, installations, "/", SPIN_LIMIT);
+    }
+
+    /// The same command in another working directory.
+    public NativeCommand in(String other) {
+        return new NativeCommand(arguments, environment, installations, other, spinLimit);
     }
 
     /// All variables as `NAME=value`, with the defaults of a container.

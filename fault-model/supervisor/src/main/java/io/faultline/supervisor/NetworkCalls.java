@@ -3,33 +3,21 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.UdpCalls;
 import io.faultline.supervisor.file.Description;
-import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetlinkSocket;
 import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.file.PipeEnd;
+import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
 /// Creating and connecting sockets. No real socket exists.
 record NetworkCalls(Kernel kernel) {
+
     static final int TYPE_BITS = 0xF;
     static final int SOCK_STREAM = 1;
     static final int SOCK_DGRAM = 2;
 
     private static final int SHUT_RD = 0;
     private static final int SHUT_WR = 1;
-
-    /// A Unix socket that is not one of a pair. Nothing can listen on a path, so connecting fails.
-    private static final class UnixSocket extends Description {
-        UnixSocket(int flags) {
-            super(flags | OpenFlags.READ_WRITE);
-        }
-
-        @Override
-        protected FileType type() {
-            return FileType.SOCKET;
-        }
-    }
 
     /// The socket in the first argument.
     static Description anySocket(Call call) {
@@ -38,25 +26,26 @@ record NetworkCalls(Kernel kernel) {
         return description;
     }
 
-    /// The host has no IPv6, like Linux with `ipv6.disable=1`.
     long socket(Call call) {
         int type = call.intArg(1) & TYPE_BITS;
         int flags = call.intArg(1) & OpenFlags.NON_BLOCKING;
         var sockets = kernel.host().sockets();
         var socket =
                 switch (call.intArg(0)) {
-                    case SocketAddresses.AF_INET -> {
+                    case SocketAddresses.AF_INET, SocketAddresses.AF_INET6 -> {
                         ErrnoException.failIf(
                                 type != SOCK_STREAM && type != SOCK_DGRAM, Errno.EPERM);
                         yield new InetSocket(
                                 type == SOCK_STREAM ? sockets.tcp() : sockets.udp(),
+                                call.intArg(0) == SocketAddresses.AF_INET6,
                                 flags,
                                 kernel.scheduler()::recheck);
                     }
                     case SocketAddresses.AF_NETLINK ->
                             new NetlinkSocket(sockets.address(), call.process.id, flags);
-                    case SocketAddresses.AF_UNIX -> new UnixSocket(flags);
-                    case SocketAddresses.AF_INET6 -> throw new ErrnoException(Errno.EAFNOSUPPORT);
+                    case SocketAddresses.AF_UNIX ->
+                            new UnixSocket(
+                                    UnixSocket.Type.of(type), flags, kernel.scheduler()::recheck);
                     default ->
                             throw kernel.unsupported(
                                     "the address family " + call.intArg(0), Errno.EAFNOSUPPORT);
@@ -65,14 +54,19 @@ record NetworkCalls(Kernel kernel) {
     }
 
     long bind(Call call) {
-        return switch (anySocket(call)) {
-            case InetSocket socket -> {
-                var address = SocketAddresses.load(call, call.arg(1));
-                yield socket.calls().bind(address.host(), address.port());
-            }
-            case NetlinkSocket _ -> 0;
-            default -> throw kernel.unsupported("a Unix socket with a name", Errno.EOPNOTSUPP);
-        };
+        var description = anySocket(call);
+        if (description instanceof InetSocket socket) {
+            return socket.bind(
+                    SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
+        }
+        if (description instanceof UnixSocket socket) {
+            kernel.unixNames()
+                    .bind(
+                            call.process,
+                            socket,
+                            SocketAddresses.unixName(call, call.arg(1), call.intArg(2)));
+        }
+        return 0;
     }
 
     private static InetSocket inetSocket(Call call) {
@@ -81,23 +75,40 @@ record NetworkCalls(Kernel kernel) {
     }
 
     long listen(Call call) {
-        inetSocket(call).listen(call.intArg(1));
+        if (anySocket(call) instanceof UnixSocket socket) {
+            socket.listen();
+        } else {
+            inetSocket(call).listen(call.intArg(1));
+        }
         return 0;
     }
 
     long accept(Call call, int flags) {
-        var listener = inetSocket(call);
-        if (listener.isListening() && listener.isBlocking() && listener.ready() == 0) {
+        var listener = anySocket(call);
+        boolean isListening =
+                listener instanceof UnixSocket unix
+                        ? unix.isListening()
+                        : inetSocket(call).isListening();
+        if (isListening && listener.isBlocking() && listener.ready() == 0) {
             return TransferCalls.awaitEvent(call, listener, Description.IN, -Errno.EAGAIN);
         }
-        var socket = listener.accept(flags & OpenFlags.NON_BLOCKING);
-        SocketAddresses.store(
-                call, call.arg(1), call.arg(2), SocketAddresses.inet(socket.calls().remote()));
+        var socket =
+                listener instanceof UnixSocket unix
+                        ? unix.accept(flags & OpenFlags.NON_BLOCKING)
+                        : inetSocket(call).accept(flags & OpenFlags.NON_BLOCKING);
+        SocketAddresses.store(call, call.arg(1), call.arg(2), peerName(socket));
         return call.process.descriptors.add(socket, flags);
     }
 
     long connect(Call call) {
-        ErrnoException.failIf(anySocket(call) instanceof UnixSocket, Errno.ENOENT);
+        if (anySocket(call) instanceof UnixSocket socket) {
+            socket.connect(
+                    kernel.unixNames()
+                            .find(
+                                    call.process,
+                                    SocketAddresses.unixName(call, call.arg(1), call.intArg(2))));
+            return 0;
+        }
         var socket = inetSocket(call);
         if (socket.calls() instanceof UdpCalls udp
                 && SocketAddresses.family(call, call.arg(1)) == SocketAddresses.AF_UNSPEC) {
@@ -105,7 +116,7 @@ record NetworkCalls(Kernel kernel) {
             return 0;
         }
         if (!call.isRetry()) {
-            var address = SocketAddresses.load(call, call.arg(1));
+            var address = SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL);
             int result = socket.calls().connect(address.host(), address.port());
             if (result != -Errno.EINPROGRESS && result != -Errno.EALREADY || !socket.isBlocking()) {
                 return result;
@@ -121,8 +132,8 @@ record NetworkCalls(Kernel kernel) {
         boolean reading = call.intArg(1) != SHUT_WR;
         boolean writing = call.intArg(1) != SHUT_RD;
         return switch (anySocket(call)) {
-            case PipeEnd end -> {
-                end.shutdown(reading, writing);
+            case UnixSocket socket -> {
+                socket.shutdown(reading, writing);
                 yield 0;
             }
             case InetSocket socket when socket.isStream() ->
@@ -134,23 +145,26 @@ record NetworkCalls(Kernel kernel) {
     long getsockname(Call call) {
         var name =
                 switch (anySocket(call)) {
-                    case InetSocket socket -> SocketAddresses.inet(socket.calls().local());
-                    case NetlinkSocket socket -> SocketAddresses.netlink(socket.port());
-                    default -> SocketAddresses.unnamed();
+                    case InetSocket socket -> SocketAddresses.inet(socket, socket.local());
+                    case UnixSocket socket -> SocketAddresses.unix(socket.name());
+                    case Description other ->
+                            SocketAddresses.netlink(((NetlinkSocket) other).port());
                 };
         SocketAddresses.store(call, call.arg(1), call.arg(2), name);
         return 0;
     }
 
     long getpeername(Call call) {
-        var name =
-                switch (anySocket(call)) {
-                    case InetSocket socket when socket.calls().remote() != null ->
-                            SocketAddresses.inet(socket.calls().remote());
-                    case PipeEnd _ -> SocketAddresses.unnamed();
-                    default -> throw new ErrnoException(Errno.ENOTCONN);
-                };
-        SocketAddresses.store(call, call.arg(1), call.arg(2), name);
+        SocketAddresses.store(call, call.arg(1), call.arg(2), peerName(anySocket(call)));
         return 0;
+    }
+
+    private static byte[] peerName(Description description) {
+        return switch (description) {
+            case InetSocket socket when socket.calls().remote() != null ->
+                    SocketAddresses.inet(socket, socket.calls().remote());
+            case UnixSocket socket -> SocketAddresses.unix(socket.peerName());
+            default -> throw new ErrnoException(Errno.ENOTCONN);
+        };
     }
 }

@@ -3,10 +3,10 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.Description;
+import io.faultline.supervisor.file.Directory;
 import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
-import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.RealSystem;
@@ -33,7 +33,7 @@ record PathCalls(Kernel kernel) {
                         : argument.path();
         var directory = call.process.directory;
         if (!path.startsWith("/") && argument.directory() != RealSystem.AT_FDCWD) {
-            if (!(call.process.descriptors.get(argument.directory()) instanceof OpenFile file)) {
+            if (!(call.process.descriptors.get(argument.directory()) instanceof Directory file)) {
                 throw new ErrnoException(Errno.ENOTDIR);
             }
             directory = file.name();

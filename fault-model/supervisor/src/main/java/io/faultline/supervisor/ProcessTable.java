@@ -2,7 +2,6 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.file.Device;
-import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Creates and ends the processes and threads of a host.
 ///
@@ -51,9 +51,17 @@ final class ProcessTable {
         first.descriptors.add(Device.output(text -> host.print(text, true)), 0);
         var path = command.arguments().getFirst();
         try {
-            launcher.load(
-                    tracee, executable(first, path), command.arguments(), command.variables());
-            loaded(thread);
+            first.directory = command.directory();
+            var file = ExecutableFile.find(kernel, first, path);
+            var arguments =
+                    file.leading().isEmpty()
+                            ? command.arguments()
+                            : Stream.concat(
+                                            file.leading().stream(),
+                                            command.arguments().stream().skip(1))
+                                    .toList();
+            launcher.load(tracee, binary(file), arguments, command.variables());
+            loaded(thread, file);
         } catch (ErrnoException e) {
             host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
         }
@@ -61,6 +69,7 @@ final class ProcessTable {
 
     private GuestThread register(GuestProcess process, Tracee leader) {
         process.leader = leader;
+        process.started = kernel.clock().monotonic();
         processes.put(process.id, process);
         return addThread(process.id, process, leader);
     }
@@ -82,32 +91,44 @@ final class ProcessTable {
     }
 
     /// As `execve(2)`.
-    void execute(GuestThread thread, String path, long arguments, long environment) {
-        if (thread.process.threads.size() > 1 || thread.tracee != thread.process.leader) {
-            throw kernel.unsupported("execve in a process with several threads", Errno.ENOSYS);
+    void execute(GuestThread caller, String path, long arguments, long environment) {
+        var file = ExecutableFile.find(kernel, caller.process, path);
+        var thread = endOtherThreads(caller);
+        try {
+            launcher.load(thread.tracee, binary(file), file.leading(), arguments, environment);
+        } catch (ErrnoException e) {
+            if (thread == caller) {
+                throw e;
+            }
+            end(caller.process, Signals.SIGSEGV); // As Linux does past the point of no return.
+            return;
         }
-        launcher.load(thread.tracee, executable(thread.process, path), arguments, environment);
-        loaded(thread);
+        loaded(thread, file);
     }
 
-    private String executable(GuestProcess process, String path) {
-        var location =
-                kernel.mounts()
-                        .resolve(
-                                process.directory,
-                                kernel.systemFiles().followLink(process, path),
-                                true);
-        ErrnoException.failIf(!kernel.files().exists(location), Errno.ENOENT);
-        if (location.mount() != MountTable.Mount.INSTALLED) {
-            throw kernel.unsupported("to execute a file on its own disk", Errno.EACCES);
+    /// Leaves a process with only its first real thread, which takes the caller's place.
+    private GuestThread endOtherThreads(GuestThread caller) {
+        var process = caller.process;
+        if (process.threads.size() == 1 && caller.tracee == process.leader) {
+            return caller;
         }
-        return location.real();
+        process.leader.setSignalMask(caller.tracee.signalMask());
+        process.threads.forEach(this::retire);
+        process.threads.stream()
+                .filter(it -> it.tracee != process.leader)
+                .forEach(it -> it.tracee.exit());
+        process.threads.clear();
+        return addThread(process.id, process, process.leader);
     }
 
-    private void loaded(GuestThread thread) {
+    private static GuestLauncher.Binary binary(ExecutableFile file) {
+        return new GuestLauncher.Binary(file.location().real(), file.hasPrivatePath());
+    }
+
+    private void loaded(GuestThread thread, ExecutableFile file) {
         var process = thread.process;
-        process.executable =
-                kernel.real().readLink("/proc/" + thread.tracee.tid() + "/exe").orElse("");
+        process.executable = file.location().name();
+        process.deleteTimers();
         process.memory = new AddressSpace();
         process.mapped.clear();
         thread.clearOnExit = 0;
@@ -191,6 +212,7 @@ final class ProcessTable {
         if (process.alarm != null) {
             process.alarm.cancel();
         }
+        process.deleteTimers();
         process.locked.forEach(node -> node.unlockAll(process));
         for (int number : process.descriptors.numbers()) {
             process.descriptors.close(number);

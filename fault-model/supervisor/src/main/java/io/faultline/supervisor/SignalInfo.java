@@ -8,10 +8,11 @@ import java.nio.ByteBuffer;
 
 /// A signal and its origin: the fields of `siginfo_t` that the simulation sets.
 ///
-/// @param sender a process id; 0 for the kernel
-/// @param status of a child, its exit code or fatal signal
-record SignalInfo(int number, int code, int sender, int status) {
+/// @param sender a process id, 0 for the kernel, or the id of a timer
+/// @param status of a child, its exit code or fatal signal; of a timer, its value
+record SignalInfo(int number, int code, int sender, long status) {
     static final int SI_USER = 0;
+    static final int SI_TIMER = -2;
     static final int SI_TKILL = -6;
 
     private static final int SI_KERNEL = 0x80;
@@ -32,12 +33,15 @@ record SignalInfo(int number, int code, int sender, int status) {
 
     /// As `siginfo_t`.
     ByteBuffer encode() {
-        return start().putInt(0).putInt(sender).putInt(GuestLauncher.USER).putInt(status);
+        return start().putInt(0)
+                .putInt(sender)
+                .putInt(code == SI_TIMER ? 0 : GuestLauncher.USER)
+                .putLong(status);
     }
 
     /// As `struct signalfd_siginfo`.
     ByteBuffer encodeForSignalfd() {
-        return start().putInt(sender).putInt(GuestLauncher.USER).putInt(40, status);
+        return start().putInt(sender).putInt(GuestLauncher.USER).putInt(40, (int) status);
     }
 
     private ByteBuffer start() {

@@ -3,9 +3,11 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Address;
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// The forms of `struct sockaddr`.
@@ -17,7 +19,12 @@ final class SocketAddresses {
     static final short AF_NETLINK = 16;
 
     private static final int INET_SIZE = 16;
+    private static final int INET6_SIZE = 28;
+    private static final int UNIX_SIZE = 110;
     private static final int NETLINK_SIZE = 12;
+
+    /// The 32 bits before an IPv4 address in its IPv6 form.
+    private static final int MAPPED = 0xFFFF;
 
     private SocketAddresses() {}
 
@@ -25,28 +32,64 @@ final class SocketAddresses {
         return call.memory.struct(address, Short.BYTES).getShort();
     }
 
-    static Address load(Call call, long address) {
-        var struct = call.memory.struct(address, INET_SIZE / 2);
-        ErrnoException.failIf(struct.getShort() != AF_INET, Errno.EAFNOSUPPORT);
-        int port = struct.order(ByteOrder.BIG_ENDIAN).getChar();
-        return new Address(struct.getInt(), port);
+    /// The network has no IPv6, so an IPv6 socket has only the wildcard and the IPv4-mapped
+    /// addresses, as in a container by default.
+    ///
+    /// @param errno for any other IPv6 address
+    static Address load(Call call, InetSocket socket, long address, int errno) {
+        short family = family(call, address);
+        ErrnoException.failIf(
+                family != AF_INET && (family != AF_INET6 || !socket.isIpv6()), Errno.EAFNOSUPPORT);
+        var struct =
+                call.memory
+                        .struct(
+                                address,
+                                family == AF_INET ? INET_SIZE / 2 : INET6_SIZE - Integer.BYTES)
+                        .order(ByteOrder.BIG_ENDIAN);
+        int port = struct.getChar(2);
+        if (family == AF_INET) {
+            return new Address(struct.getInt(4), port);
+        }
+        boolean isMapped = struct.getInt(16) == MAPPED;
+        ErrnoException.failIf(
+                struct.getLong(8) != 0 || !isMapped && struct.getLong(16) != 0, errno);
+        return new Address(struct.getInt(20), port);
     }
 
-    static byte[] inet(Address address) {
-        return Abi.struct(INET_SIZE)
-                .putShort(AF_INET)
-                .order(ByteOrder.BIG_ENDIAN)
-                .putShort((short) address.port())
-                .putInt(address.host())
-                .array();
+    /// An address in the form of a socket's family.
+    static byte[] inet(InetSocket socket, Address address) {
+        var struct =
+                Abi.struct(socket.isIpv6() ? INET6_SIZE : INET_SIZE)
+                        .putShort(socket.isIpv6() ? AF_INET6 : AF_INET)
+                        .order(ByteOrder.BIG_ENDIAN)
+                        .putShort((short) address.port());
+        if (socket.isIpv6()) {
+            struct.position(16).putInt(address.host() == Address.ANY ? 0 : MAPPED);
+        }
+        return struct.putInt(address.host()).array();
+    }
+
+    /// A path, or an abstract name with its leading zero byte.
+    static String unixName(Call call, long address, int length) {
+        ErrnoException.failIf(
+                length < Short.BYTES || length > UNIX_SIZE || family(call, address) != AF_UNIX,
+                Errno.EINVAL);
+        var name =
+                new String(
+                        call.memory.read(address + Short.BYTES, length - Short.BYTES),
+                        StandardCharsets.UTF_8);
+        return name.indexOf(0) > 0 ? name.substring(0, name.indexOf(0)) : name;
     }
 
     static byte[] netlink(int port) {
         return Abi.struct(NETLINK_SIZE).putInt(AF_NETLINK).putInt(port).array();
     }
 
-    static byte[] unnamed() {
-        return Abi.struct(Short.BYTES).putShort(AF_UNIX).array();
+    static byte[] unix(String name) {
+        var bytes =
+                (name.isEmpty() || name.charAt(0) == 0 ? name : name + '\0')
+                        .getBytes(StandardCharsets.UTF_8);
+        return Abi.struct(Short.BYTES + bytes.length).putShort(AF_UNIX).put(bytes).array();
     }
 
     /// Stores a value that is cut to the guest's buffer, and its whole length.

@@ -4,6 +4,7 @@ import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.Arrays;
@@ -21,6 +22,14 @@ final class SocketOptionCalls {
     private static final int SO_RCVTIMEO = 20;
     private static final int SO_SNDTIMEO = 21;
     private static final int SO_ACCEPTCONN = 30;
+    private static final int SO_SNDBUF = 7;
+    private static final int SO_RCVBUF = 8;
+    private static final int SO_PROTOCOL = 38;
+    private static final int SO_DOMAIN = 39;
+    private static final int IPPROTO_TCP = 6;
+    private static final int IPPROTO_UDP = 17;
+    private static final int SOL_IPV6 = 41;
+    private static final int IPV6_V6ONLY = 26;
 
     /// Stands for the options of other levels.
     private static final int OTHER = -1;
@@ -56,6 +65,12 @@ final class SocketOptionCalls {
         if (!(NetworkCalls.anySocket(call) instanceof InetSocket socket)) {
             return 0; // Buffer sizes and the like, which a local socket ignores.
         }
+        if (call.intArg(1) == SOL_IPV6 && socket.isIpv6()) {
+            if (call.intArg(2) == IPV6_V6ONLY) {
+                socket.setIpv6Only(call.memory.readInt(call.arg(3)) != 0);
+            }
+            return 0; // The others concern IPv6 packets, of which there are none.
+        }
         if (IGNORED.contains(List.of(call.intArg(1), call.intArg(2)))) {
             return 0;
         }
@@ -87,7 +102,9 @@ final class SocketOptionCalls {
     static long get(Call call) {
         var description = NetworkCalls.anySocket(call);
         var value =
-                description instanceof InetSocket socket ? value(call, socket) : localValue(call);
+                description instanceof InetSocket socket
+                        ? value(call, socket)
+                        : localValue(call, description);
         call.memory.write(
                 call.arg(3),
                 Arrays.copyOf(
@@ -96,16 +113,32 @@ final class SocketOptionCalls {
         return 0;
     }
 
-    private static byte[] localValue(Call call) {
+    private static byte[] localValue(Call call, Description description) {
+        if (!(description instanceof UnixSocket socket)) {
+            throw new ErrnoException(Errno.ENOPROTOOPT);
+        }
         return switch (socketOption(call)) {
-            case SO_TYPE -> integers(NetworkCalls.SOCK_STREAM);
+            case SO_TYPE -> integers(socket.socketType().code);
+            case SO_DOMAIN -> integers(SocketAddresses.AF_UNIX);
+            case SO_ACCEPTCONN -> integers(socket.isListening() ? 1 : 0);
+            case SO_SNDBUF, SO_RCVBUF -> integers(UnixSocket.CAPACITY);
+            case SO_PROTOCOL -> integers(0);
             case SO_ERROR -> integers(0);
             default -> throw new ErrnoException(Errno.ENOPROTOOPT);
         };
     }
 
     private static byte[] value(Call call, InetSocket socket) {
+        if (call.intArg(1) == SOL_IPV6 && call.intArg(2) == IPV6_V6ONLY && socket.isIpv6()) {
+            return integers(socket.isIpv6Only() ? 1 : 0);
+        }
+        if (IGNORED.contains(List.of(call.intArg(1), call.intArg(2)))) {
+            return integers(0);
+        }
         return switch (socketOption(call)) {
+            case SO_DOMAIN ->
+                    integers(socket.isIpv6() ? SocketAddresses.AF_INET6 : SocketAddresses.AF_INET);
+            case SO_PROTOCOL -> integers(socket.isStream() ? IPPROTO_TCP : IPPROTO_UDP);
             case SO_TYPE ->
                     integers(
                             socket.isStream() ? NetworkCalls.SOCK_STREAM : NetworkCalls.SOCK_DGRAM);

@@ -2,8 +2,8 @@ package io.faultline.supervisor;
 
 import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.Device;
+import io.faultline.supervisor.file.GeneratedDirectory;
 import io.faultline.supervisor.file.GeneratedFile;
-import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
@@ -26,14 +26,13 @@ final class SystemFiles {
                     "/dev/stderr",
                     DESCRIPTORS + 2);
 
-    /// The fields of `/proc/PID/stat` after the number of threads.
-    private static final int LATER_FIELDS = 32;
-
     private final Kernel kernel;
+    private final ProcessFiles processes;
     private final Map<String, String> fixed = new HashMap<>(); // never iterated
 
     SystemFiles(Kernel kernel, Map<String, String> defaults) {
         this.kernel = kernel;
+        this.processes = new ProcessFiles(kernel);
         var processors = "0-" + (MachineCalls.PROCESSORS - 1) + "\n";
         long kilobytes = MachineCalls.MEMORY >> 10;
         fixed.put(
@@ -65,40 +64,17 @@ final class SystemFiles {
                 .formatted(number);
     }
 
-    /// The name under `/proc/self`, if it has one there.
-    private static String canonical(GuestProcess process, String name) {
-        if (name.startsWith("/dev/")) {
-            return name.startsWith("/dev/fd/")
-                    ? SELF + name.substring("/dev/".length())
-                    : ALIASES.getOrDefault(name, name);
-        }
-        var own = "/proc/" + process.id + "/";
-        return name.startsWith(own) ? SELF + name.substring(own.length()) : name;
-    }
-
-    private static Optional<Description> descriptor(GuestProcess process, String name) {
-        try {
-            return name.startsWith(DESCRIPTORS)
-                    ? Optional.ofNullable(
-                            process.descriptors.find(
-                                    Integer.parseInt(name.substring(DESCRIPTORS.length()))))
-                    : Optional.empty();
-        } catch (NumberFormatException _) {
-            return Optional.empty();
-        }
+    private Optional<ProcessFiles.Entry> entry(GuestProcess process, String name) {
+        return processes.entry(
+                process,
+                name.startsWith("/dev/fd")
+                        ? SELF + name.substring("/dev/".length())
+                        : ALIASES.getOrDefault(name, name));
     }
 
     /// The file to which a link in `/proc` points.
     Optional<String> linkTarget(GuestProcess process, String name) {
-        var canonical = canonical(process, name);
-        return switch (canonical) {
-            case SELF + "exe" -> Optional.of(process.executable);
-            case SELF + "cwd" -> Optional.of(process.directory);
-            default ->
-                    descriptor(process, canonical)
-                            .filter(OpenFile.class::isInstance)
-                            .map(it -> ((OpenFile) it).name());
-        };
+        return entry(process, name).flatMap(processes::linkTarget);
     }
 
     /// The target of a link in `/proc`; any other path as it is.
@@ -108,55 +84,48 @@ final class SystemFiles {
 
     /// Empty if the name is not that of a device or generated file.
     Optional<Description> open(GuestProcess process, String name, int flags) {
-        var canonical = canonical(process, name);
-        return switch (canonical) {
+        return switch (name) {
             case "/dev/null" -> Optional.of(Device.reading(flags, _ -> new byte[0]));
             case "/dev/zero" -> Optional.of(Device.reading(flags, byte[]::new));
             case "/dev/random", "/dev/urandom" ->
                     Optional.of(Device.reading(flags, kernel::randomBytes));
             default ->
-                    descriptor(process, canonical)
+                    entry(process, name)
+                            .flatMap(ProcessFiles.Entry::descriptor)
                             .or(() ->
-                                    text(process, canonical)
+                                    generated(process, name)
                                             .filter(_ ->
                                                     (flags & OpenFlags.ACCESS_MODE)
-                                                            == OpenFlags.READ_ONLY)
-                                            .map(GeneratedFile::new));
+                                                            == OpenFlags.READ_ONLY));
         };
     }
 
-    private Optional<String> text(GuestProcess process, String name) {
-        return Optional.ofNullable(
-                switch (name) {
-                    case SELF + "maps" -> maps(process);
-                    case SELF + "statm" -> "0 0 0 0 0 0 0\n";
-                    case SELF + "stat" ->
-                            "%s (%s) R %s %s %s%s %s%s\n"
-                                    .formatted(
-                                            process.id,
-                                            process.name(),
-                                            process.parentId(),
-                                            process.group,
-                                            process.session,
-                                            " 0".repeat(13),
-                                            process.threads.size(),
-                                            " 0".repeat(LATER_FIELDS));
-                    default -> fixed.get(name);
-                });
+    private Optional<Description> generated(GuestProcess process, String name) {
+        return switch (name) {
+            case ProcessFiles.ROOT ->
+                    Optional.of(new GeneratedDirectory(name, processes.processes()));
+            case "/proc/stat" -> Optional.of(new GeneratedFile(statistics()));
+            case "/proc/uptime" ->
+                    Optional.of(
+                            new GeneratedFile(
+                                    kernel.clock().monotonic() / GuestClock.SECOND + ".00 0.00\n"));
+            default ->
+                    entry(process, name)
+                            .flatMap(processes::open)
+                            .or(() -> Optional.ofNullable(fixed.get(name)).map(GeneratedFile::new));
+        };
     }
 
-    /// The real list, without devices, inodes and the names of the supervisor's files.
-    private String maps(GuestProcess process) {
-        var text = new StringBuilder();
-        kernel.real()
-                .readText("/proc/" + process.threads.getFirst().tracee.tid() + "/maps")
-                .lines()
-                .forEach(line -> {
-                    var fields = line.split(" +", 6);
-                    var file = fields.length < 6 ? "" : kernel.mounts().name(fields[5]);
-                    text.append(String.join(" ", fields[0], fields[1], fields[2], "00:00 0", file))
-                            .append('\n');
-                });
-        return text.toString();
+    private String statistics() {
+        var idle = " 0".repeat(10) + "\n";
+        return "cpu "
+                + idle
+                + IntStream.range(0, MachineCalls.PROCESSORS)
+                        .mapToObj(it -> "cpu" + it + idle)
+                        .collect(Collectors.joining())
+                + "btime "
+                + Math.floorDiv(
+                        kernel.clock().realtime() - kernel.clock().monotonic(), GuestClock.SECOND)
+                + "\n";
     }
 }

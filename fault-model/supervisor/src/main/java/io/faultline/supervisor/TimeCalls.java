@@ -14,7 +14,7 @@ record TimeCalls(Kernel kernel) {
     private static final int TIMER_ABSTIME = 1;
     private static final int RUSAGE_SIZE = 144;
     private static final int TIME_SIZE = 16;
-    private static final long CLOCK_TICK = 10_000_000;
+    static final long CLOCK_TICK = 10_000_000;
 
     /// How long `sched_yield` gives way, and a thread that polls the clock.
     private static final long YIELD = 10_000;
@@ -47,7 +47,11 @@ record TimeCalls(Kernel kernel) {
         }
     }
 
-    private static boolean isRealtime(int clock) {
+    static boolean isProcessorTime(int clock) {
+        return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
+    }
+
+    static boolean isRealtime(int clock) {
         return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
     }
 

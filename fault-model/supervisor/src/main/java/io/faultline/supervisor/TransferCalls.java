@@ -9,6 +9,7 @@ import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.SeekableFile;
+import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.function.ToIntFunction;
@@ -25,8 +26,40 @@ record TransferCalls(Kernel kernel) {
     /// How much is offered to a pipe or socket at once.
     private static final int STREAM_CHUNK = 1 << 18;
 
+    /// Reads without taking descriptors, so any that arrive are closed.
+    ///
     /// @param flags of `recv(2)`
     long read(Call call, GuestBuffers buffers, int flags) {
+        long result = receive(call, buffers, flags);
+        if (call.description(0) instanceof UnixSocket socket) {
+            socket.takeRights().forEach(Description::release);
+        }
+        return result;
+    }
+
+    /// Copies a part of a file, as `sendfile(2)`.
+    long sendfile(Call call) {
+        var sink = call.description(0);
+        var source = call.description(1, OpenFile.class, Errno.EINVAL);
+        ErrnoException.failIf(!sink.isWritable() || !source.isReadable(), Errno.EBADF);
+        // Programs then copy by themselves, with writes that the disk model can stall.
+        ErrnoException.failIf(sink instanceof OpenFile, Errno.EINVAL);
+        long from = call.arg(2) == 0 ? source.position() : call.memory.readLong(call.arg(2));
+        var data = source.readAt(from, Math.clamp(call.arg(3), 0, STREAM_CHUNK));
+        try {
+            int count = data.length == 0 ? 0 : sink.write(traced(call, data));
+            if (call.arg(2) == 0) {
+                source.seek(from + count, 0);
+            }
+            call.memory.writeLongs(call.arg(2), from + count);
+            return count;
+        } catch (ErrnoException e) {
+            return failOrBlock(call, sink, Description.OUT, 0, e.errno());
+        }
+    }
+
+    /// @param flags of `recv(2)`
+    long receive(Call call, GuestBuffers buffers, int flags) {
         var source = call.description(0);
         ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
         if (source instanceof InetSocket socket && socket.isDrained()) {
@@ -62,7 +95,10 @@ record TransferCalls(Kernel kernel) {
         if (source instanceof InetSocket socket) {
             return socket.peek(limit);
         }
-        throw kernel.unsupported("MSG_PEEK on a socket that is not TCP or UDP", Errno.EOPNOTSUPP);
+        if (source instanceof UnixSocket socket) {
+            return socket.peek(limit);
+        }
+        throw kernel.unsupported("MSG_PEEK on a netlink socket", Errno.EOPNOTSUPP);
     }
 
     private static long failOrBlock(

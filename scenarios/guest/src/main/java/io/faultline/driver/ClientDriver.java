@@ -39,10 +39,14 @@ public final class ClientDriver {
                         : null;
         var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
         var sql = settings.has("sql") ? new SqlTransport(settings.below("sql")) : null;
+        var redis = settings.has("redis") ? redis(settings.below("redis")) : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
         for (var name : settings.words("operations")) {
             var request = settings.below(name);
-            var other = request.optional("topic").isPresent() ? kafka : sql;
+            var other =
+                    request.optional("topic").isPresent()
+                            ? kafka
+                            : request.has("command") ? redis : sql;
             endpoints.put(
                     name,
                     new ServiceOperation(
@@ -70,6 +74,11 @@ public final class ClientDriver {
     /// Kafka's classes are on the class path only if the client uses them.
     private static Transport kafka(DriverArguments settings) {
         return new KafkaTransport(settings);
+    }
+
+    /// Likewise for Jedis.
+    private static Transport redis(DriverArguments settings) {
+        return new RedisTransport(settings);
     }
 
     /// @param arguments see [DriverArguments]

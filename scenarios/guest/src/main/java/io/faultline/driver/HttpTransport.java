@@ -49,6 +49,7 @@ final class HttpTransport implements Transport {
     private final HttpClient client;
     private final RedirectPolicy redirects;
     private final boolean usesTls;
+    private final Base64Fields base64;
 
     HttpTransport(DriverArguments settings, SessionSetup setup) throws GeneralSecurityException {
         this.settings = settings;
@@ -56,6 +57,7 @@ final class HttpTransport implements Transport {
         timeout = settings.duration("timeout");
         redirects = new RedirectPolicy(settings.words("hosts"));
         usesTls = settings.optional("tls").isPresent();
+        base64 = new Base64Fields(settings.words("base64"));
         var builder = HttpClient.newBuilder();
         if (!setup.isEmpty()) {
             builder.cookieHandler(new CookieManager(null, CookiePolicy.ACCEPT_ALL));
@@ -236,7 +238,7 @@ final class HttpTransport implements Transport {
                     "%s got only the first page of a list, %s; set pageParameter, or request all items at once"
                             .formatted(what, RequestException.quote(body)));
         }
-        return List.of(body);
+        return List.of(base64.decode(body));
     }
 
     private boolean isListed(int status, String list) {
@@ -257,7 +259,8 @@ final class HttpTransport implements Transport {
                         .map(it ->
                                 saved.fill(
                                         Placeholders.fillJson(it, values),
-                                        HttpTransport::inJsonString));
+                                        HttpTransport::inJsonString))
+                        .map(base64::encode);
         json.ifPresent(_ -> builder.header("Content-Type", "application/json"));
         var headers = new LinkedHashMap<>(settings.below("headers").values());
         headers.values().removeIf(value -> !saved.canFill(value)); // The login comes first.

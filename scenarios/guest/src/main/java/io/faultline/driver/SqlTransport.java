@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,9 +31,17 @@ final class SqlTransport implements Transport {
     /// `statement_completion_unknown`.
     private static final String UNKNOWN = "40003";
 
+    /// A connection that was unused for longer is closed. Otherwise the final read would be the
+    /// first to notice an old crash, and would count as an outage.
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
+    /// @param since a reading of [System#nanoTime]
+    private record Idle(Connection connection, long since) {}
+
     private final DriverArguments settings;
     private final Duration timeout;
-    private final Map<String, Queue<Connection>> idle = new ConcurrentHashMap<>(); // never iterated
+    private final Map<String, Queue<Idle>> idle = new ConcurrentHashMap<>(); // never iterated
+    private volatile String lastConnected = "";
 
     SqlTransport(DriverArguments settings) {
         this.settings = settings;
@@ -41,7 +50,8 @@ final class SqlTransport implements Transport {
 
     @Override
     public List<String> servers(DriverArguments request) {
-        return settings.words("hosts");
+        var hosts = settings.words("hosts");
+        return hosts.size() == 1 || isMariaDb() ? hosts : List.of(PRIMARY);
     }
 
     @Override
@@ -56,7 +66,11 @@ final class SqlTransport implements Transport {
         var what = "%s on %s".formatted(RequestException.quote(query), server);
         var pool = idle.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
         var pooled = pool.poll();
-        var connection = pooled == null ? connect(server, what) : pooled;
+        while (pooled != null && System.nanoTime() - pooled.since() > IDLE_TIMEOUT.toNanos()) {
+            close(pooled.connection());
+            pooled = pool.poll();
+        }
+        var connection = pooled == null ? connect(server, what) : pooled.connection();
         // The statement may commit by itself, before its error.
         var harmless =
                 query.toLowerCase(Locale.ROOT).contains("commit") ? List.<String>of() : REJECTIONS;
@@ -64,7 +78,7 @@ final class SqlTransport implements Transport {
             var rows = execute(connection, query);
             harmless = ROLLBACKS;
             connection.commit();
-            pool.add(connection);
+            pool.add(new Idle(connection, System.nanoTime()));
             return new Answer(what + " was committed", rows);
         } catch (SQLException e) {
             close(connection);
@@ -98,8 +112,34 @@ final class SqlTransport implements Transport {
         }
     }
 
+    private boolean isMariaDb() {
+        return settings.text("server").equals("MARIADB");
+    }
+
+    /// Tries the hosts of a cluster in turn, the last known primary first. Each gets the whole
+    /// timeout: in a URL with several hosts, a dead first one can use it up.
     private Connection connect(String server, String what) throws RequestException {
-        boolean isMariaDb = settings.text("server").equals("MARIADB");
+        boolean mustBePrimary = server.equals(PRIMARY);
+        var failures = new ArrayList<String>();
+        var hosts = new ArrayList<>(mustBePrimary ? settings.words("hosts") : List.of(server));
+        Collections.rotate(hosts, -Math.max(0, hosts.indexOf(lastConnected)));
+        for (var host : hosts) {
+            try {
+                var connection = open(host, mustBePrimary);
+                lastConnected = host;
+                return connection;
+            } catch (SQLException e) {
+                failures.add((mustBePrimary ? host + ": " : "") + e.getMessage());
+            }
+        }
+        throw new RequestException(
+                Cause.UNAVAILABLE,
+                what + " could not connect: " + String.join(" ", failures),
+                true);
+    }
+
+    private Connection open(String host, boolean mustBePrimary) throws SQLException {
+        boolean isMariaDb = isMariaDb();
         // PostgreSQL's driver takes whole seconds here.
         var wait =
                 Long.toString(
@@ -110,26 +150,26 @@ final class SqlTransport implements Transport {
         properties.setProperty("connectTimeout", wait);
         properties.setProperty("socketTimeout", wait);
         properties.setProperty(isMariaDb ? "sslMode" : "sslmode", "disable");
-        Connection connection = null;
+        if (mustBePrimary) {
+            properties.setProperty("targetServerType", "primary");
+            properties.setProperty("hostRecheckSeconds", "0");
+        }
+        var connection =
+                DriverManager.getConnection(
+                        "jdbc:%s://%s:%s/%s"
+                                .formatted(
+                                        isMariaDb ? "mariadb" : "postgresql",
+                                        host,
+                                        settings.text("port"),
+                                        settings.text("database")),
+                        properties);
         try {
-            connection =
-                    DriverManager.getConnection(
-                            "jdbc:%s://%s:%s/%s"
-                                    .formatted(
-                                            isMariaDb ? "mariadb" : "postgresql",
-                                            server,
-                                            settings.text("port"),
-                                            settings.text("database")),
-                            properties);
             connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
             connection.setAutoCommit(false);
             return connection;
         } catch (SQLException e) {
-            if (connection != null) {
-                close(connection);
-            }
-            throw new RequestException(
-                    Cause.UNAVAILABLE, what + " could not connect: " + e.getMessage(), true);
+            close(connection);
+            throw e;
         }
     }
 

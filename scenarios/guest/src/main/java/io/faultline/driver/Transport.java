@@ -6,6 +6,9 @@ import java.util.Map;
 /// A protocol over which requests are sent.
 interface Transport {
 
+    /// The only server of a cluster whose transport finds the member that accepts writes.
+    String PRIMARY = "the primary";
+
     /// Where a request can be sent, in the order of failover.
     List<String> servers(DriverArguments request);
 

@@ -77,7 +77,13 @@ final class ProgramChecks extends Checks {
         var keys =
                 missing.isPresent()
                         ? List.of("libraries", "server", "service")
-                        : List.of("main", "project", "libraries", "classPath");
+                        : List.of(
+                                "command",
+                                "directory",
+                                "main",
+                                "project",
+                                "libraries",
+                                "classPath");
         keys.stream()
                 .flatMap(key -> bindings.at(path + "." + key, Object.class).stream())
                 .findFirst()

@@ -84,6 +84,9 @@ public final class ClientProcess {
                     }
                     add("http.timeout", http.timeout());
                     add("http.retries", http.retries());
+                    if (!http.base64().isEmpty()) {
+                        add("http.base64", http.base64());
+                    }
                     add("http.ok", http.ok());
                     add("http.refused", http.refused());
                     http.headers().forEach((name, value) -> add("http.headers." + name, value));
@@ -95,6 +98,13 @@ public final class ClientProcess {
                     add("kafka.timeout", kafka.timeout());
                     kafka.properties()
                             .forEach((key, value) -> add("kafka.properties." + key, value));
+                });
+        client.redis()
+                .ifPresent(redis -> {
+                    add("redis.hosts", redis.hosts());
+                    add("redis.port", redis.port());
+                    add("redis.timeout", redis.timeout());
+                    redis.password().ifPresent(password -> add("redis.password", password));
                 });
         add("operations", List.copyOf(client.operations().keySet()));
         client.operations().forEach(this::addRequest);
@@ -123,6 +133,9 @@ public final class ClientProcess {
                 });
         request.topic().ifPresent(topic -> add(name + ".topic", topic));
         request.query().ifPresent(query -> add(name + ".query", query));
+        for (int i = 0; i < request.command().size(); i++) {
+            add(name + ".command." + i, request.command().get(i));
+        }
         request.key().ifPresent(key -> add(name + ".key", key));
         request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
         request.json().ifPresent(json -> add(name + ".json", json.text()));

@@ -76,9 +76,10 @@ enum ClientWorkload {
                     "%s must be an HTTP request; topics are for a client that writes ids and lists them"
                             .formatted(name));
         }
-        if (request.query().isPresent() && (this == BANK || this == TRANSACTIONS)) {
+        if ((request.query().isPresent() || request.isRedis())
+                && (this == BANK || this == TRANSACTIONS)) {
             throw new IllegalArgumentException(
-                    "%s must be an HTTP request; queries are for write, append, read, list and copy"
+                    "%s must be an HTTP request; queries and commands are for write, append, read, list and copy"
                             .formatted(name));
         }
         if (isKafka && READ_ONLY.contains(name) && request.hasContent()) {
@@ -161,7 +162,9 @@ enum ClientWorkload {
                                         placeholder,
                                         request.query().isPresent()
                                                 ? "query"
-                                                : "path, headers or body",
+                                                : request.isRedis()
+                                                        ? "command"
+                                                        : "path, headers or body",
                                         placeholder.equals(KEY)
                                                 ? ", unless there is only one key"
                                                 : ""));

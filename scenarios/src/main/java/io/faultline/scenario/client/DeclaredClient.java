@@ -20,6 +20,8 @@ public record DeclaredClient(
                 Optional<HttpService> http,
         @Setting("the cluster that has the topics; default: none") Optional<KafkaCluster> kafka,
         @Setting("the database that runs the queries; default: none") Optional<SqlDatabase> sql,
+        @Setting("the Redis server that runs the commands; default: none")
+                Optional<RedisDatabase> redis,
         @Setting(
                         value =
                                 "the average rate of operations, at random intervals; lower while"
@@ -90,6 +92,10 @@ public record DeclaredClient(
                 "sql",
                 sql.isPresent(),
                 operations.values().stream().anyMatch(it -> it.query().isPresent()));
+        checkUse(
+                "redis",
+                redis.isPresent(),
+                operations.values().stream().anyMatch(RequestTemplate::isRedis));
         SetupRules.check(setup, http.isPresent(), operations.values());
         if (transfer.isEmpty() && !accounts.isEmpty()) {
             throw new IllegalArgumentException("accounts apply only to transfers; remove them");
@@ -157,7 +163,7 @@ public record DeclaredClient(
     private static boolean isSameTarget(
             Optional<RequestTemplate> one, Optional<RequestTemplate> other) {
         Function<RequestTemplate, List<?>> target =
-                it -> List.of(it.target(), it.topic(), it.query());
+                it -> List.of(it.target(), it.topic(), it.query(), it.command());
         return one.map(target).equals(other.map(target));
     }
 
@@ -166,7 +172,8 @@ public record DeclaredClient(
         return Stream.of(
                         http.map(HttpService::hosts),
                         kafka.map(KafkaCluster::hosts),
-                        sql.map(SqlDatabase::hosts))
+                        sql.map(SqlDatabase::hosts),
+                        redis.map(RedisDatabase::hosts))
                 .flatMap(Optional::stream)
                 .flatMap(List::stream)
                 .toList();

@@ -38,7 +38,7 @@ public final class DriverClassPath {
 
     private DriverClassPath() {}
 
-    /// Maven fetches Kafka's client library and the JDBC driver on first use.
+    /// Maven fetches Kafka's client library, Jedis and the JDBC driver on first use.
     ///
     /// @param services the backing service of each host
     /// @throws IllegalArgumentException if it cannot
@@ -47,6 +47,7 @@ public final class DriverClassPath {
         var fetched =
                 Stream.of(
                                 client.kafka().map(_ -> ServiceKind.kafkaClients()),
+                                client.redis().map(_ -> ServiceKind.jedis()),
                                 client.sql().flatMap(sql -> sql.kind(services).jdbcDriver()))
                         .flatMap(Optional::stream)
                         .map(library -> new Libraries(List.of(library)).classPath())

@@ -37,13 +37,18 @@ public record HttpService(
                                     + " redirect",
                         byDefault = "[4xx]")
                 List<Literal> refused,
-        @Setting("headers of every request, such as Authorization") Map<String, Literal> headers) {
+        @Setting("headers of every request, such as Authorization") Map<String, Literal> headers,
+        @Setting(
+                        "the JSON fields whose values are sent and received as Base64, as in [key,"
+                                + " value] for etcd")
+                List<String> base64) {
 
     private static final int HIGHEST_PORT = 65_535;
 
     public HttpService {
         hosts = List.copyOf(hosts);
         ok = List.copyOf(ok);
+        base64 = List.copyOf(base64);
         refused = List.copyOf(refused);
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
         headers.forEach(RequestTemplate::checkHeader);

@@ -29,6 +29,10 @@ public record RequestTemplate(
                         "the SQL statement that the database runs; read, list and copy take the"
                                 + " first column of its rows; default: none")
                 Optional<String> query,
+        @Setting(
+                        "the words of a Redis command, as in [RPUSH, orders, $id]; read, list and"
+                                + " copy take the elements of its reply")
+                List<Literal> command,
         @Setting("the key of the Kafka record; default: $key") Optional<String> key,
         @Setting("the headers of the request or record") Map<String, Literal> headers,
         @Setting("the body, written as YAML and sent as JSON; default: none")
@@ -54,19 +58,26 @@ public record RequestTemplate(
 
     public RequestTemplate {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+        command = List.copyOf(command);
         save = Collections.unmodifiableMap(new LinkedHashMap<>(save));
+        boolean isRedis = !command.isEmpty();
         if (pageParameter
-                .filter(it -> topic.isPresent() || query.isPresent() || !it.matches("[\\w.%-]+"))
+                .filter(it ->
+                        topic.isPresent()
+                                || query.isPresent()
+                                || isRedis
+                                || !it.matches("[\\w.%-]+"))
                 .isPresent()) {
             throw new IllegalArgumentException(
                     "pageParameter must be the name of a query parameter of an HTTP request, as in page; got '%s'"
                             .formatted(pageParameter.get()));
         }
         var paths = Stream.of(get, post, put, patch).flatMap(Optional::stream).toList();
-        if (paths.size() + topic.stream().count() + query.stream().count() != 1) {
+        if (paths.size() + topic.stream().count() + query.stream().count() + (isRedis ? 1 : 0)
+                != 1) {
             throw new IllegalArgumentException(
-                    "a request must have exactly one of get, post, put, patch, topic and query, as"
-                            + " in post: /orders");
+                    "a request must have exactly one of get, post, put, patch, topic, query and"
+                            + " command, as in post: /orders");
         }
         if (json.isPresent() && body.isPresent()) {
             throw new IllegalArgumentException("a request must not have both json and body");
@@ -78,6 +89,14 @@ public record RequestTemplate(
         if (query.isPresent() && (json.isPresent() || body.isPresent() || !headers.isEmpty())) {
             throw new IllegalArgumentException(
                     "a query has no json, body or headers; put its values in the statement");
+        }
+        if (isRedis
+                && (json.isPresent()
+                        || body.isPresent()
+                        || !headers.isEmpty()
+                        || !save.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "a command has no json, body, headers or save; put its values among its words");
         }
         if (key.isPresent() && topic.isEmpty()) {
             throw new IllegalArgumentException("key applies only to a Kafka record; remove it");
@@ -123,12 +142,16 @@ public record RequestTemplate(
         return save.containsKey(Placeholders.ID);
     }
 
+    boolean isRedis() {
+        return !command.isEmpty();
+    }
+
     /// Whether it is neither for a topic nor for a database.
     public boolean isHttp() {
         return target().isPresent();
     }
 
-    /// The HTTP method and the path; empty for Kafka and SQL.
+    /// The HTTP method and the path; empty for other protocols.
     Optional<Map.Entry<String, String>> target() {
         return get.map(path -> Map.entry("GET", path))
                 .or(() -> post.map(path -> Map.entry("POST", path)))
@@ -151,7 +174,7 @@ public record RequestTemplate(
         return Stream.concat(
                 Stream.of(get, post, put, patch, query, key, body, json.map(JsonText::text))
                         .flatMap(Optional::stream),
-                headers.values().stream().map(Literal::text));
+                Stream.concat(headers.values().stream(), command.stream()).map(Literal::text));
     }
 
     List<String> placeholders() {

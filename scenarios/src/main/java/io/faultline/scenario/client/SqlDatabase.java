@@ -12,7 +12,10 @@ import java.util.function.Function;
 
 /// How a client reaches a SQL database.
 public record SqlDatabase(
-        @Setting("the programs or hosts that run PostgreSQL or MariaDB") List<NodeId> hosts,
+        @Setting(
+                        "the programs or hosts that run PostgreSQL or MariaDB; of several"
+                                + " PostgreSQL hosts, the client uses the primary")
+                List<NodeId> hosts,
         @Setting("the name of the database, as in the service's JDBC URL") String database,
         @Setting("the port of each host; default: 5432, or 3306 for MariaDB")
                 Optional<Integer> port,

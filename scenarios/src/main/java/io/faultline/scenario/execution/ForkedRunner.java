@@ -11,7 +11,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.CacheEntry;
-import io.faultline.scenario.program.ServerChoice;
+import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.Job;
@@ -76,7 +76,7 @@ final class ForkedRunner implements Runner {
         if (check.isSame()
                 || programs.hosts().stream()
                         .map(programs::whole)
-                        .allMatch(it -> ServerChoice.real(it).isEmpty())) {
+                        .noneMatch(ProgramSettings::isNative)) {
             return check;
         }
         var traced =

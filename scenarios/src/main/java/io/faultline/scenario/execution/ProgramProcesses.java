@@ -6,12 +6,14 @@ import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.Executable;
 import io.faultline.model.runtime.InitSteps;
+import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.Phases;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.CommandProgram;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServiceProgram;
@@ -41,24 +43,39 @@ record ProgramProcesses(
                 programs.load(phases, seed)
                         .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
         return programs.hosts().stream()
-                .map(host -> server(host).orElseGet(() -> part(host, load)))
+                .map(host -> nativePart(host).orElseGet(() -> part(host, load)))
                 .toList();
     }
 
-    private Optional<Part> server(String host) {
+    private Optional<Part> nativePart(String host) {
         var settings = programs.whole(host);
-        return ServiceProgram.nativeLaunch(host, replicas(host), settings)
+        boolean isCommand = settings.command().isPresent();
+        var versions = new LinkedHashMap<String, NativeLaunch>();
+        settings.versionNames().stream()
+                .filter(_ -> isCommand)
+                .forEach(it -> versions.put(it, new CommandProgram(settings.in(it)).launch()));
+        return (isCommand
+                        ? Optional.of(new CommandProgram(settings).launch())
+                        : ServiceProgram.nativeLaunch(host, replicas(host), settings))
                 .map(launch ->
                         new NativeSpec(
                                         new NodeId(host),
                                         launch,
-                                        directories.make(host, settings.files()),
+                                        isCommand
+                                                ? directories.makeForCommand(host, settings.files())
+                                                : directories.make(host, settings.files()),
                                         starts(settings),
                                         restartAfter(host),
                                         programs.stepTime(),
                                         programs.fileSystem().orElse(FileSystemModel.LINUX),
-                                        programs.startDate().map(StartDateSetting::instant))
+                                        programs.startDate().map(StartDateSetting::instant),
+                                        firstReplica(host),
+                                        versions)
                                 .named(host));
+    }
+
+    private NodeId firstReplica(String host) {
+        return new NodeId(replicas(host).getFirst());
     }
 
     private Duration starts(ProgramSettings settings) {
@@ -110,7 +127,7 @@ record ProgramProcesses(
         return settings.before()
                 .map(steps ->
                         new InitSteps(
-                                Optional.of(new NodeId(replicas(host).getFirst())),
+                                Optional.of(firstReplica(host)),
                                 steps.stream()
                                         .map(it ->
                                                 new InitSteps.Step(

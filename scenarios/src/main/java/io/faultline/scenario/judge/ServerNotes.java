@@ -4,6 +4,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServerChoice;
 
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class ServerNotes {
         for (var entry : trace.only(UnsupportedFeature.class)) {
             if (programs.programOn(entry.actor())
                     .map(programs::whole)
-                    .flatMap(ServerChoice::real)
+                    .filter(ProgramSettings::isNative)
                     .isPresent()) {
                 refusals.add(entry.actor() + " " + ((UnsupportedFeature) entry.what()).reason());
             }

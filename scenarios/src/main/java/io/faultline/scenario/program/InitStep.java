@@ -10,13 +10,17 @@ import java.util.Optional;
 /// environment and files.
 public record InitStep(
         @Setting("the main class; default: the program's") Optional<String> main,
-        @Setting("the arguments of main") List<Literal> arguments) {
+        @Setting("the arguments of main") List<Literal> arguments,
+        @Setting("the command, if the program is one; default: none")
+                Optional<List<Literal>> command) {
 
     public InitStep {
         arguments = List.copyOf(arguments);
-        if (main.isEmpty() && arguments.isEmpty()) {
+        if ((main.isEmpty() && arguments.isEmpty())
+                == command.filter(it -> !it.isEmpty()).isEmpty()) {
             throw new IllegalArgumentException(
-                    "a step must have arguments or main, as in { arguments: [db, migrate] }");
+                    "a step must have either a command, or arguments or main, as in { arguments:"
+                            + " [db, migrate] }");
         }
     }
 }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /// The programs of a scenario after their libraries are resolved and their code is compiled.
 ///
-/// @param settings by program name. Except for services, every version has a main class and a plain
-///   class path
+/// @param settings by program name. Except for services and commands, every version has a main
+///   class and a plain class path
 public record PreparedPrograms(Map<String, ProgramSettings> settings) {
 
     public PreparedPrograms {
@@ -33,6 +33,9 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
         if (code.settings().service().isPresent()) {
             return ServiceProgram.withChosenServer(code.settings());
         }
+        if (code.settings().command().isPresent()) {
+            return code.settings();
+        }
         var versions = new LinkedHashMap<String, ProgramVersion>();
         for (var version : code.settings().versionNames()) {
             var compiled = code.in(version).compile();
@@ -42,6 +45,8 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
                             compiled.main(),
                             Optional.empty(),
                             compiled.classPath(),
+                            Optional.empty(),
+                            Optional.empty(),
                             Optional.empty()));
         }
         return Changed.in(
@@ -52,7 +57,8 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
     public Assertions assertions() {
         return AssertionCalls.in(
                 settings.values().stream()
-                        .filter(program -> program.service().isEmpty())
+                        .filter(program ->
+                                program.service().isEmpty() && program.command().isEmpty())
                         .flatMap(PreparedPrograms::allVersions)
                         .map(it -> ClassPath.of(it.classPath().orElseThrow(), "classPath"))
                         .toList());

@@ -40,8 +40,10 @@ public record ProgramCode(
         return new ProgramCode(
                 name,
                 Optional.of(other),
-                Changed.in(settings, "libraries", Optional.of(shared.libraries(settings)))
-                        .in(other),
+                settings.command().isPresent()
+                        ? settings.in(other)
+                        : Changed.in(settings, "libraries", Optional.of(shared.libraries(settings)))
+                                .in(other),
                 main.isPresent() ? main.filter(ProgramCode::isSource) : source,
                 shared);
     }
@@ -74,6 +76,11 @@ public record ProgramCode(
     /// Why its source file does not compile or its main class cannot start. A missing source file
     /// and an invalid class path are reported at their own settings instead.
     public Optional<String> mistake() {
+        if (settings.command().isPresent()) {
+            return settings.directory().map(Path::of).filter(Files::notExists).isPresent()
+                    ? Optional.empty()
+                    : new CommandProgram(settings).mistake();
+        }
         if (settings.service().isPresent()
                 || source.map(Path::of).filter(Files::notExists).isPresent()
                 || !hasValidClassPath()) {

@@ -15,13 +15,14 @@ import java.util.Optional;
 /// begins or the JVM exits.
 public final class ProgramDirectories {
 
+    private static final String PREFIX = "faultline-";
     private static final Path PLACE = place();
 
     private ProgramDirectories() {}
 
     private static Path place() {
         try {
-            var place = Files.createTempDirectory("faultline-");
+            var place = Files.createTempDirectory(PREFIX);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(place)));
             return place;
         } catch (IOException e) {
@@ -35,11 +36,33 @@ public final class ProgramDirectories {
         return new ProgramDirectories();
     }
 
-    /// A new folder.
-    ///
-    /// @param files what lies in it, beside an empty one for temporary files
+    /// Whether a directory is that of the programs of this or another JVM.
+    static boolean contain(Path directory) {
+        return PLACE.getParent().equals(directory.getParent())
+                && directory.getFileName().toString().startsWith(PREFIX);
+    }
+
+    /// A new root with a program's files, and an empty directory for temporary files.
     public Path make(String program, Optional<ProgramFiles> files) {
-        var folder = PLACE.resolve(program);
+        var root = fill(program, PLACE.resolve(program), files);
+        try {
+            if (!Files.isSymbolicLink(root.resolve("tmp"))) {
+                Files.createDirectories(root.resolve("tmp"));
+            }
+            return root;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// A new root with the files of a command in its working directory.
+    public Path makeForCommand(String program, Optional<ProgramFiles> files) {
+        var root = make(program, Optional.empty());
+        fill(program, root.resolve(CommandProgram.DIRECTORY.substring(1)), files);
+        return root;
+    }
+
+    private static Path fill(String program, Path folder, Optional<ProgramFiles> files) {
         try {
             Files.createDirectories(folder);
             var copied = files.flatMap(ProgramFiles::folder).map(Path::of);
@@ -53,9 +76,6 @@ public final class ProgramDirectories {
                 Files.writeString(to, file.getValue().text());
             }
             copy.createLinks();
-            if (!Files.isSymbolicLink(folder.resolve("tmp"))) {
-                Files.createDirectories(folder.resolve("tmp"));
-            }
             return folder;
         } catch (IOException e) {
             throw new UncheckedIOException("the files of " + program + " cannot be copied", e);

@@ -30,6 +30,7 @@ public record ProgramPaths(Inputs inputs) {
     private static final String PROGRAMS = "programs";
     private static final String TOPOLOGY = "topology";
     private static final String CLASS_PATH = "classPath";
+    private static final String DIRECTORY = "directory";
     private static final String FILES = "files";
     private static final String MAIN = "main";
 
@@ -50,7 +51,10 @@ public record ProgramPaths(Inputs inputs) {
                 options.check(program);
                 var built =
                         projects.fill(
-                                changed(withAgents(program), CLASS_PATH, this::classPath),
+                                changed(
+                                        withDirectory(withAgents(program)),
+                                        CLASS_PATH,
+                                        this::classPath),
                                 program.get("like").isPresent());
                 var own =
                         changed(
@@ -72,9 +76,22 @@ public record ProgramPaths(Inputs inputs) {
         }
         options.remark();
         MavenCommand.searchFrom(folder(programs.place()));
-        return scenario.with(PROGRAMS, found)
+        return ClusterRoles.addTo(scenario, programs)
+                .with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
                 .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));
+    }
+
+    /// A command runs in the directory of the scenario, unless it names or inherits another.
+    private Mapping withDirectory(Mapping program) {
+        var completed =
+                program.get("command")
+                        .filter(_ -> program.get("like").isEmpty())
+                        .map(it ->
+                                program.completed(
+                                        DIRECTORY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
+                        .orElse(program);
+        return changed(completed, DIRECTORY, this::folder);
     }
 
     private Mapping withAgents(Mapping settings) {
@@ -91,7 +108,10 @@ public record ProgramPaths(Inputs inputs) {
         for (var entry : versions.entries()) {
             if (entry.value() instanceof Mapping version) {
                 var built = projects.fill(changed(version, CLASS_PATH, this::classPath), true);
-                filled = filled.with(entry.name(), changed(built, MAIN, this::main));
+                filled =
+                        filled.with(
+                                entry.name(),
+                                changed(changed(built, DIRECTORY, this::folder), MAIN, this::main));
             }
         }
         return filled;
@@ -127,7 +147,8 @@ public record ProgramPaths(Inputs inputs) {
     ///
     /// @param common the class path of all programs
     private static Mapping named(Mapping program, Optional<Yaml> common) {
-        if (Stream.of(MAIN, "like", "service").anyMatch(key -> program.get(key).isPresent())
+        if (Stream.of(MAIN, "like", "service", "command")
+                        .anyMatch(key -> program.get(key).isPresent())
                 || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
                         instanceof Scalar(var place, var text, var type))) {
             return program;

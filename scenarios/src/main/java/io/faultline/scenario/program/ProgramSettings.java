@@ -7,6 +7,7 @@ import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,14 @@ public record ProgramSettings(
                         "a Maven or Gradle project, which is built when its inputs change and"
                                 + " provides the class path; default: none")
                 Optional<Project> project,
+        @Setting(
+                        "a Linux program and its arguments, to run instead of a main class, as in"
+                                + " [python3, app.py]; default: none")
+                Optional<List<Literal>> command,
+        @Setting(
+                        "the directory that a command sees as its working directory; default: that"
+                                + " of the scenario file")
+                Optional<String> directory,
         @Setting("a backing service to run instead of your own code; default: none")
                 Optional<ServiceKind> service,
         @Setting(
@@ -95,6 +104,7 @@ public record ProgramSettings(
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
         before = before.map(List::copyOf);
+        command = command.map(List::copyOf);
         versions = versions.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
         jvmOptions = jvmOptions.map(List::copyOf);
         commands = commands.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
@@ -111,6 +121,32 @@ public record ProgramSettings(
         arguments = List.copyOf(arguments);
         properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
+        if (command.isPresent()) {
+            checkCommand(
+                    command.get(),
+                    !arguments.isEmpty()
+                            || !properties.isEmpty()
+                            || Stream.of(
+                                            main,
+                                            project,
+                                            service,
+                                            classPath,
+                                            libraries,
+                                            enableAssertions,
+                                            jvmOptions,
+                                            commands,
+                                            nativeLibraries)
+                                    .anyMatch(Optional::isPresent));
+        } else if (directory.isPresent() && like.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'directory' applies only to a command; use 'files' for a Java program");
+        }
+        if (like.isEmpty()) {
+            checkKind(
+                    command.isPresent(),
+                    before.orElse(List.of()),
+                    versions.orElse(Map.of()).values());
+        }
         if (service.isPresent()) {
             if (Stream.of(main, project, classPath, libraries, versions, before)
                             .anyMatch(Optional::isPresent)
@@ -121,6 +157,12 @@ public record ProgramSettings(
             }
             service.get().checkReplicas(replicas.orElse(1));
             server.ifPresent(service.get()::check);
+            if (replicas.orElse(1) > 1
+                    && server.filter(it -> it.substitute() == ServerSettings.SubstituteUse.ALWAYS)
+                            .isPresent()) {
+                throw new IllegalArgumentException(
+                        "a substitute cannot have replicas; remove 'substitute' or 'replicas'");
+            }
             if (service.get().nativeServer().isPresent()
                     && !service.get().hasSubstitute()
                     && Stream.of(enableAssertions, jvmOptions, commands, nativeLibraries)
@@ -134,14 +176,39 @@ public record ProgramSettings(
                     "'server' applies only to a service; remove it, or add one, as in service:"
                             + " postgres");
         }
-        if (main.isEmpty() && like.isEmpty() && service.isEmpty()) {
+        if (Stream.of(main, like, service, command).allMatch(Optional::isEmpty)) {
             throw new IllegalArgumentException(
-                    "a program must have service, project (a Maven or Gradle directory), main (a"
-                        + " fully qualified class name), like (another program), or a single jar"
-                        + " with a Main-Class as its classPath");
+                    "a program must have service, command, project (a Maven or Gradle directory),"
+                            + " main (a fully qualified class name), like (another program), or a"
+                            + " single jar with a Main-Class as its classPath");
         }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");
+        }
+    }
+
+    private static void checkCommand(List<Literal> words, boolean hasJavaSettings) {
+        if (words.isEmpty() || words.getFirst().text().isBlank()) {
+            throw new IllegalArgumentException(
+                    "command must name a program, as in [python3, app.py]");
+        }
+        if (hasJavaSettings) {
+            throw new IllegalArgumentException(
+                    "a command includes its arguments, and takes no setting of a Java program or"
+                            + " service; remove main, arguments, properties, project, service,"
+                            + " classPath, libraries, enableAssertions, jvmOptions, commands and"
+                            + " nativeLibraries");
+        }
+    }
+
+    private static void checkKind(
+            boolean isCommand, List<InitStep> steps, Collection<ProgramVersion> versions) {
+        if (steps.stream().anyMatch(it -> it.command().isPresent() != isCommand)
+                || versions.stream().anyMatch(it -> isCommand ? it.isJava() : it.isCommand())) {
+            throw new IllegalArgumentException(
+                    isCommand
+                            ? "the steps and versions of a command must be commands"
+                            : "the steps and versions of a Java program must not be commands");
         }
     }
 
@@ -156,6 +223,8 @@ public record ProgramSettings(
         return new ProgramSettings(
                 Optional.empty(),
                 Optional.of(main),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -185,6 +254,11 @@ public record ProgramSettings(
         return IntStream.rangeClosed(1, replicas).mapToObj(number -> name + number).toList();
     }
 
+    /// Whether it runs a Linux program instead of a main class.
+    public boolean isNative() {
+        return command.isPresent() || ServerChoice.real(this).isPresent();
+    }
+
     /// Whether it has a class path or project instead of the shared class path.
     public boolean hasOwnCode() {
         return classPath.isPresent() || project.isPresent();
@@ -202,6 +276,10 @@ public record ProgramSettings(
                 code,
                 "main",
                 other.main().or(this::main),
+                "command",
+                other.command().or(this::command),
+                "directory",
+                other.directory().or(this::directory),
                 "libraries",
                 other.libraries().or(this::libraries),
                 "versions",
@@ -219,6 +297,8 @@ public record ProgramSettings(
                 other.like,
                 main.or(other::main),
                 hasOwnCode() ? project : other.project,
+                command.or(other::command),
+                directory.or(other::directory),
                 service.or(other::service),
                 server.or(other::server),
                 replicas,

@@ -1,9 +1,11 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.Setting;
+import io.faultline.scenario.format.Literal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Other code for a program, to which a restart can switch. The program keeps its files and its
 /// remaining settings.
@@ -13,10 +15,23 @@ public record ProgramVersion(
         @Setting("the Maven or Gradle project; default: the program's code")
                 Optional<Project> project,
         @Setting("the class path; default: the program's code") Optional<String> classPath,
-        @Setting("the libraries; default: the program's") Optional<List<Library>> libraries) {
+        @Setting("the libraries; default: the program's") Optional<List<Library>> libraries,
+        @Setting("the command; default: the program's") Optional<List<Literal>> command,
+        @Setting(
+                        "the directory of the command, whose files replace those of the program's"
+                                + " directory; default: the program's")
+                Optional<String> directory) {
 
     public ProgramVersion {
         libraries = libraries.map(List::copyOf);
         ProgramSettings.requireOneOrigin(project, classPath);
+    }
+
+    boolean isJava() {
+        return Stream.of(main, project, classPath, libraries).anyMatch(Optional::isPresent);
+    }
+
+    boolean isCommand() {
+        return command.isPresent() || directory.isPresent();
     }
 }

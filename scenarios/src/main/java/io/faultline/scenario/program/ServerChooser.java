@@ -28,8 +28,13 @@ final class ServerChooser {
                         choose(
                                 request,
                                 new ServerFinder(ServerChooser::say),
-                                () -> Support.OBSTACLE,
+                                ServerChooser::obstacle,
                                 ServerChooser::say));
+    }
+
+    /// Why this machine cannot run native programs, and the remedy.
+    static Optional<String> obstacle() {
+        return Support.OBSTACLE;
     }
 
     private static void say(String progress) {

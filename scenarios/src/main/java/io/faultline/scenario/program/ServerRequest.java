@@ -22,7 +22,8 @@ record ServerRequest(
         ServiceKind service,
         ServerSettings settings,
         Map<String, String> overrides,
-        Optional<String> initScript) {
+        Optional<String> initScript,
+        boolean isReplicated) {
     static ServerRequest of(ProgramSettings program) {
         var service = program.service().orElseThrow();
         var settings = program.server().orElse(ServerSettings.DEFAULT);
@@ -34,7 +35,11 @@ record ServerRequest(
                     }
                 });
         return new ServerRequest(
-                service, settings, overrides, settings.init().map(ServerRequest::read));
+                service,
+                settings,
+                overrides,
+                settings.init().map(ServerRequest::read),
+                program.replicas().orElse(1) > 1);
     }
 
     /// Scenarios can hold such properties for the substitutes, which are Java programs.
@@ -59,8 +64,11 @@ record ServerRequest(
         return service.nativeServer().orElseThrow();
     }
 
-    /// A substitute would ignore the server settings.
+    /// A substitute would ignore the server settings, and cannot replicate.
     boolean allowsSubstitute() {
-        return service.hasSubstitute() && settings.allowSubstitute() && overrides.isEmpty();
+        return service.hasSubstitute()
+                && settings.allowSubstitute()
+                && overrides.isEmpty()
+                && !isReplicated;
     }
 }

@@ -3,6 +3,7 @@ package io.faultline.scenario.program;
 import io.faultline.model.Changed;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerSettings;
 
 import java.util.HashMap;
@@ -65,6 +66,7 @@ public final class ServiceProgram {
                             .launch(
                                     real.installation(),
                                     request.service().port(),
+                                    new NativeServer.Member(host, hosts),
                                     request.server()
                                             .settings(
                                                     real.installation(),

@@ -31,6 +31,9 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
 
     /// The class path that the scenario specifies for a program, with its libraries.
     Optional<String> specified(ProgramSettings program) {
+        if (program.command().isPresent()) {
+            return Optional.empty();
+        }
         if (program.service().isPresent()) {
             return ServerChoice.real(program).isPresent()
                     ? Optional.empty()

@@ -55,7 +55,7 @@ record UnwatchedFiles(String scripts) {
                                 || BuildTool.isOutput(directory));
     }
 
-    private static boolean hasResults(Path directory) {
+    static boolean hasResults(Path directory) {
         return RESULTS.stream()
                 .anyMatch(files -> files.stream().map(directory::resolve).allMatch(Files::exists));
     }
@@ -77,7 +77,7 @@ record UnwatchedFiles(String scripts) {
                 || scripts.contains("*" + name.substring(name.lastIndexOf('.')));
     }
 
-    private static boolean isScenario(Path file) {
+    static boolean isScenario(Path file) {
         return Stream.of(".yaml", ".yml", ".json").anyMatch(file.toString()::endsWith)
                 && SCENARIOS.get(file, List.of(file), () -> declaresScenario(file));
     }

@@ -1,5 +1,6 @@
 package io.faultline.scenario.service;
 
+import io.faultline.model.fault.RoleRule;
 import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.List;
@@ -35,6 +36,14 @@ final class EtcdLaunch extends NativeServer {
                 peer(host),
                 "initial-cluster",
                 hosts.stream().map(it -> it + "=" + peer(it)).collect(Collectors.joining(",")));
+    }
+
+    @Override
+    public Optional<Map.Entry<String, RoleRule>> role() {
+        return role(
+                "leader",
+                " became leader at term ",
+                Optional.of(" became (follower|pre-candidate|candidate) at term "));
     }
 
     private static String peer(String host) {

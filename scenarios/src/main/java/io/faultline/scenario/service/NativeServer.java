@@ -3,6 +3,7 @@ package io.faultline.scenario.service;
 import io.faultline.jdk.Address;
 import io.faultline.jdk.Sockets;
 import io.faultline.jdk.TcpCalls;
+import io.faultline.model.fault.RoleRule;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.report.text.ShellWords;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// How a server that is a Linux program is found, initialised and started. `docs/guide/services.md`
 /// gives the reason for each setting.
@@ -44,6 +46,20 @@ public abstract class NativeServer {
         }
     }
 
+    /// One host of a service.
+    ///
+    /// @param hosts all of them; the first begins as the primary
+    public record Member(String host, List<String> hosts) {
+
+        boolean isAlone() {
+            return hosts.size() == 1;
+        }
+
+        boolean isFirst() {
+            return host.equals(hosts.getFirst());
+        }
+    }
+
     NativeServer(Origin origin) {
         this.origin = origin;
     }
@@ -71,8 +87,31 @@ public abstract class NativeServer {
         return Optional.empty();
     }
 
+    /// A shell script that makes a host a member of its cluster. It runs before every start.
+    Optional<String> join(Installation installation, Member member) {
+        return Optional.empty();
+    }
+
+    /// How the log shows which member of a cluster accepts writes, by the name of that role.
+    public Optional<Map.Entry<String, RoleRule>> role() {
+        return Optional.empty();
+    }
+
+    /// A role that lasts from a line that matches one regular expression to a line that matches
+    /// another.
+    static Optional<Map.Entry<String, RoleRule>> role(
+            String name, String printed, Optional<String> until) {
+        return Optional.of(
+                Map.entry(
+                        name,
+                        new RoleRule(
+                                Optional.empty(),
+                                Optional.of("/" + printed + "/"),
+                                until.map("/%s/"::formatted))));
+    }
+
     /// Its configuration files, by absolute name.
-    Map<String, String> files(Map<String, String> settings) {
+    Map<String, String> files(Map<String, String> settings, Member member) {
         return Map.of();
     }
 
@@ -112,25 +151,25 @@ public abstract class NativeServer {
     public final NativeLaunch launch(
             Installation installation,
             int port,
+            Member member,
             Map<String, String> settings,
             Map<String, String> environment,
             FileTemplate template) {
         var words = command(installation, settings);
-        var first = new NativeCommand(words, environment, List.of(installation.home()));
+        var join = member.isAlone() ? Optional.<String>empty() : join(installation, member);
+        var first = after(join.stream(), installation, words, environment);
         var again =
-                repair(installation, settings)
-                        .map(script ->
-                                shell(
-                                        installation,
-                                        script + "\nexec " + ShellWords.joined(words),
-                                        environment))
-                        .orElse(first);
+                after(
+                        Stream.concat(repair(installation, settings).stream(), join.stream()),
+                        installation,
+                        words,
+                        environment);
         return new NativeLaunch(
                 first,
                 again,
                 stopSignal(),
                 template,
-                files(settings),
+                files(settings, member),
                 Optional.of((network, isFirstStart, later, log) ->
                         new ClientGate(
                                 network,
@@ -141,7 +180,24 @@ public abstract class NativeServer {
                                         log.recordsTransactions()
                                                 ? tapped(socket, network, log)
                                                 : socket,
-                                later)));
+                                later)),
+                List.of());
+    }
+
+    /// A command that follows some scripts.
+    private static NativeCommand after(
+            Stream<String> scripts,
+            Installation installation,
+            List<String> words,
+            Map<String, String> environment) {
+        return scripts.reduce((one, other) -> one + "\n" + other)
+                .map(script ->
+                        shell(
+                                installation,
+                                script + "\nexec " + ShellWords.joined(words),
+                                environment))
+                .orElseGet(
+                        () -> new NativeCommand(words, environment, List.of(installation.home())));
     }
 
     private static NativeCommand shell(

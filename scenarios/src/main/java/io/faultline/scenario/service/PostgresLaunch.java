@@ -3,6 +3,7 @@ package io.faultline.scenario.service;
 import io.faultline.jdk.Address;
 import io.faultline.jdk.Sockets;
 import io.faultline.jdk.TcpCalls;
+import io.faultline.model.fault.RoleRule;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.report.text.ShellWords;
@@ -47,7 +48,27 @@ final class PostgresLaunch extends NativeServer {
         if (installation.major() >= SYNCFS) {
             settings.put("recovery_init_sync_method", "syncfs");
         }
+        if (hosts.size() > 1) {
+            settings.put("cluster_name", host);
+            settings.put("wal_keep_size", "1GB");
+            settings.put("primary_conninfo", "user=postgres host=" + hosts.getFirst());
+        }
         return settings;
+    }
+
+    /// All hosts have the same initial data, so a standby needs no base backup. A promotion deletes
+    /// the signal file for good.
+    @Override
+    Optional<String> join(Installation installation, Member member) {
+        return Optional.of(
+                        "cd %s; test -e standby.created || { : > standby.signal; sync; : > standby.created; sync; }"
+                                .formatted(DATA))
+                .filter(_ -> !member.isFirst());
+    }
+
+    @Override
+    public Optional<Map.Entry<String, RoleRule>> role() {
+        return role("primary", "database system is ready to accept connections", Optional.empty());
     }
 
     @Override
@@ -80,7 +101,7 @@ final class PostgresLaunch extends NativeServer {
                 %s -D %s -U postgres -A trust -E UTF8 --no-locale --wal-segsize=1 --no-sync > /dev/null
                 printf 'host all all all trust\\nhost replication all all trust\\n' >> %2$s/pg_hba.conf
                 sync
-                %s --log_min_messages=fatal --log_checkpoints=off &
+                %s --log_min_messages=fatal --log_checkpoints=off --synchronous_standby_names= &
                 export PGHOST=127.0.0.1 PGUSER=postgres PGDATABASE=template1
                 until %s -q; do kill -0 $!; sleep 0.1; done
                 %s -q -X -o /dev/null -v ON_ERROR_STOP=1 %s

@@ -25,8 +25,9 @@ final class PostgresLogin implements Login {
     /// `MAX_STARTUP_PACKET_LENGTH`.
     private static final int LONGEST = 10_000;
 
-    /// The classes of SQLSTATE that say that a name exists, or does not.
-    private static final List<String> HARMLESS = List.of("42", "3D");
+    /// The classes of SQLSTATE that say that a name exists, or does not, and the error of a
+    /// standby, which gets its names from the primary.
+    private static final List<String> HARMLESS = List.of("42", "3D", "25006");
 
     @Override
     public Optional<Step> next(byte[] received) {
@@ -59,7 +60,9 @@ final class PostgresLogin implements Login {
         var user = parameters.getOrDefault("user", "");
         var database = parameters.getOrDefault("database", "");
         var account = new Account(user, database.isEmpty() ? user : database);
-        return user.isEmpty() || account.equals(new Account(ADMINISTRATOR, ADMINISTRATOR))
+        return user.isEmpty()
+                        || "true".equals(parameters.get("replication"))
+                        || account.equals(new Account(ADMINISTRATOR, ADMINISTRATOR))
                 ? Optional.empty()
                 : Optional.of(account);
     }

@@ -1,5 +1,7 @@
 package io.faultline.scenario.service;
 
+import io.faultline.model.fault.RoleRule;
+import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.List;
@@ -10,6 +12,11 @@ import java.util.stream.Stream;
 /// Redis or Valkey.
 final class RedisLaunch extends NativeServer {
     private static final String CONFIGURATION = "/etc/redis.conf";
+
+    /// The settings with this prefix are those of Sentinel.
+    private static final String SENTINEL = "sentinel.";
+
+    private static final String MONITOR = SENTINEL + "monitor";
 
     RedisLaunch() {
         super(
@@ -24,23 +31,67 @@ final class RedisLaunch extends NativeServer {
 
     @Override
     Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
-        return ordered("dir", DATA, "bind", ALL_ADDRESSES, "protected-mode", "no");
+        var settings = ordered("dir", DATA, "bind", ALL_ADDRESSES, "protected-mode", "no");
+        if (hosts.size() > 1) {
+            var primary = hosts.getFirst() + " " + ServiceKind.REDIS.port();
+            if (!host.equals(hosts.getFirst())) {
+                settings.put("replicaof", primary);
+            }
+            settings.put("repl-diskless-sync-delay", "0");
+            settings.put(MONITOR, primary + " " + (hosts.size() / 2 + 1));
+        }
+        return settings;
+    }
+
+    /// Both programs rewrite their configuration files after a failover, so these are on the disk.
+    @Override
+    Optional<String> join(Installation installation, Member member) {
+        return Optional.of(
+                """
+                for file in redis.conf sentinel.conf; do
+                  test -s %1$s/$file || { cat /etc/$file > %1$s/new.conf; sync; mv %1$s/new.conf %1$s/$file; sync; }
+                done
+                %2$s %1$s/sentinel.conf --sentinel &\
+                """
+                        .formatted(DATA, ShellWords.quoted(installation.executable().toString())));
+    }
+
+    /// The letter after the process id is `M` in the log of a master, and `S` in that of a replica.
+    @Override
+    public Optional<Map.Entry<String, RoleRule>> role() {
+        return role(
+                "primary",
+                "^\\d+:M .* (Ready to accept connections|MASTER MODE enabled)",
+                Optional.of("^\\d+:S "));
     }
 
     @Override
     List<String> command(Installation installation, Map<String, String> settings) {
-        return List.of(installation.executable().toString(), CONFIGURATION);
+        return List.of(
+                installation.executable().toString(),
+                settings.containsKey(MONITOR) ? DATA + "/redis.conf" : CONFIGURATION);
     }
 
     @Override
-    Map<String, String> files(Map<String, String> settings) {
-        var text = new StringBuilder();
-        settings.forEach((name, value) ->
-                text.append(name)
-                        .append(' ')
-                        .append(value.isEmpty() ? "\"\"" : value)
-                        .append('\n'));
-        return Map.of(CONFIGURATION, text.toString());
+    Map<String, String> files(Map<String, String> settings, Member member) {
+        var server = new StringBuilder();
+        var sentinel = new StringBuilder("sentinel resolve-hostnames yes\n");
+        settings.forEach((name, value) -> {
+            if (name.startsWith(SENTINEL) && !member.isAlone()) {
+                sentinel.append(
+                        "sentinel %s %s %s\n"
+                                .formatted(name.substring(SENTINEL.length()), "mymaster", value));
+            } else {
+                server.append("%s %s\n".formatted(name, value.isEmpty() ? "\"\"" : value));
+            }
+        });
+        // Else a Sentinel learns of the replicas after ten seconds, and cannot fail over earlier.
+        for (var replica : member.hosts().subList(1, member.hosts().size())) {
+            sentinel.append(
+                    "sentinel known-replica mymaster %s %s\n"
+                            .formatted(replica, ServiceKind.REDIS.port()));
+        }
+        return Map.of(CONFIGURATION, server.toString(), "/etc/sentinel.conf", sentinel.toString());
     }
 
     /// A power failure can leave zeros in the unsynced tail of the append-only file, on which the

@@ -93,6 +93,11 @@ public enum ServiceKind {
         return "org.apache.kafka:kafka-clients:" + version("kafka");
     }
 
+    /// The client library for [#REDIS], as `group:artifact:version`.
+    public static String jedis() {
+        return library("redis.clients", "jedis");
+    }
+
     /// Its JDBC driver as `group:artifact:version`, if it is a SQL database.
     public Optional<String> jdbcDriver() {
         return switch (this) {
@@ -104,7 +109,7 @@ public enum ServiceKind {
 
     /// @throws IllegalArgumentException if the service cannot run on this number of hosts
     public void checkReplicas(int replicas) {
-        if (nativeServer().isPresent() && this != ETCD && replicas != 1) {
+        if ((this == MARIADB || this == MONGODB) && replicas != 1) {
             throw new IllegalArgumentException(
                     "replicas of %s must be 1, because Faultline does not set up its replication; got %s"
                             .formatted(name().toLowerCase(Locale.ROOT), replicas));
@@ -117,7 +122,7 @@ public enum ServiceKind {
     /// @param hosts all hosts of the service, in the order of their replica numbers
     /// @param overrides settings for the configuration file of Kafka or ZooKeeper
     public ServiceLaunch launch(String host, List<String> hosts, Map<String, String> overrides) {
-        checkReplicas(hosts.size());
+
         return switch (this) {
             case POSTGRES -> substitute("postgres.PostgresServer", Map.of());
             case REDIS ->

@@ -105,7 +105,7 @@ class ClientSettingsTest {
                     post: /orders             | post: /a b                   | is not a valid path
                     post: /orders             | get: /orders                 | write must use post, put or patch
                     post: /orders             | topic: orders                | its requests need 'kafka'
-                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch, topic and query
+                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch, topic, query and command
                     post: /orders             | post: /a, headers: {Host: a} | restricted header name
                     get: /orders              | get: /a, json: "{"           | json is not valid
                     get: /orders              | query: select 1              | its requests need 'sql', as in sql: { hosts: NAME, database: NAME }

@@ -72,7 +72,7 @@ class ServerChooserTest {
             Map<String, String> overrides,
             Optional<String> obstacle) {
         return ServerChooser.choose(
-                new ServerRequest(service, settings, overrides, Optional.empty()),
+                new ServerRequest(service, settings, overrides, Optional.empty(), false),
                 finder(),
                 () -> obstacle,
                 progress::add);

@@ -36,8 +36,9 @@ final class UnlistedLibrary extends RuntimeException {
                         ? "is not allowed by default; set nativeLibraries: [" + name + "]"
                         : "uses "
                                 + obstacle
-                                + " and so cannot run in virtual time; configure the program to"
-                                + " use a Java implementation instead";
+                                + " and so cannot run in virtual time; configure the program to use"
+                                + " a Java implementation instead, or run it on a stock JVM with"
+                                + " 'command: [java, ...]' (experimental)";
         // Netty probes for its transports and for OpenSSL in static initialisers.
         return Limitations.refuse(
                 name.contains("netty")

@@ -131,6 +131,7 @@ class ContainmentTest {
                         List.of("/bin/bash", "-c", "while :; do ((i++)); done"),
                         Map.of(),
                         List.of(),
+                        "/",
                         Duration.ofMillis(100));
 
         assertThatThrownBy(() -> finish(ShellRun.of(place, 1, new NativeLaunch(command))))

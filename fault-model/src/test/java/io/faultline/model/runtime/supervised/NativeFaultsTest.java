@@ -51,7 +51,8 @@ class NativeFaultsTest {
                 NativeLaunch.SIGTERM,
                 template,
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /// What a file holds after a fault, with several seeds.

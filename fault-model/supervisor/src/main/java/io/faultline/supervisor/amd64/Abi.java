@@ -41,9 +41,29 @@ public final class Abi {
 
     /// The fields of `struct stat` that the simulation uses.
     ///
-    /// @param modified in nanoseconds since 1970; it stands for all three timestamps
+    /// @param modified in nanoseconds since 1970; it also stands for the time of the last access
+    /// @param changed the time of the last change of the content or the attributes
     public record Stat(
-            long device, long inode, long links, int mode, int owner, long size, long modified) {
+            long device,
+            long inode,
+            long links,
+            int mode,
+            int owner,
+            long size,
+            long modified,
+            long changed) {
+
+        public Stat(
+                long device,
+                long inode,
+                long links,
+                int mode,
+                int owner,
+                long size,
+                long modified) {
+            this(device, inode, links, mode, owner, size, modified, modified);
+        }
+
         public static Stat decode(ByteBuffer stat) {
             return new Stat(
                     stat.getLong(0),
@@ -64,8 +84,8 @@ public final class Abi {
                     .putInt(owner)
                     .putInt(owner);
             stat.position(48).putLong(size).putLong(PAGE).putLong(Math.ceilDiv(size, BLOCK));
-            for (int i = 0; i < 3; i++) {
-                stat.putLong(modified / SECOND).putLong(modified % SECOND);
+            for (long time : new long[] {modified, modified, changed}) {
+                stat.putLong(time / SECOND).putLong(time % SECOND);
             }
             return stat;
         }

@@ -9,6 +9,7 @@ public final class FileNode {
     private final long number;
     private final List<Lock> locks = new ArrayList<>(0);
     private long modified;
+    private long changed;
 
     /// A lock on the bytes from `from` up to `to`.
     ///
@@ -27,6 +28,7 @@ public final class FileNode {
     FileNode(long number, long modified) {
         this.number = number;
         this.modified = modified;
+        this.changed = modified;
     }
 
     public long number() {
@@ -37,9 +39,24 @@ public final class FileNode {
         return modified;
     }
 
-    /// @param time in nanoseconds since 1970
-    public void touch(long time) {
+    long changed() {
+        return changed;
+    }
+
+    /// Its content has changed.
+    ///
+    /// @param now in nanoseconds since 1970
+    void touch(long now) {
+        setModified(now, now);
+    }
+
+    void touchAttributes(long now) {
+        changed = now;
+    }
+
+    void setModified(long time, long now) {
         modified = time;
+        changed = now;
     }
 
     /// A lock of another owner that prevents this one.

@@ -14,9 +14,11 @@ import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// The operations on a host's files by name. The supervisor performs them on real files, and
 /// announces each change to the disk model.
@@ -25,6 +27,10 @@ public final class GuestFileSystem {
     private static final int AT_REMOVEDIR = 0x200;
     private static final int AT_EMPTY_PATH = 0x1000;
     private static final int PERMISSIONS = 0xFFF;
+
+    /// A Unix socket is an empty regular file with the sticky bit, which the disk model can handle.
+    private static final int STICKY = 0x200;
+
     private static final int OWNER_READ = 0x100;
     private static final int OWNER_WRITE = 0x80;
 
@@ -112,10 +118,24 @@ public final class GuestFileSystem {
                 mount.ordinal() + 1,
                 node.number(),
                 isDirectory ? 1 : links,
-                stat.mode(),
+                isSocket(stat)
+                        ? FileType.SOCKET.stat(stat.mode() & PERMISSIONS & ~STICKY).mode()
+                        : stat.mode(),
                 isInstalled ? 0 : GuestLauncher.USER,
                 isDirectory ? Abi.PAGE : size,
-                node.modified());
+                node.modified(),
+                node.changed());
+    }
+
+    private static boolean isSocket(Abi.Stat stat) {
+        return FileType.REGULAR.isOf(stat)
+                && OpenFlags.has(stat.mode(), STICKY)
+                && stat.size() == 0;
+    }
+
+    /// Creates the file of a Unix socket.
+    public void makeSocket(Location location, int mode) {
+        open(location, OpenFlags.CREATE | OpenFlags.WRITE_ONLY, mode | STICKY).closed();
     }
 
     /// As `open(2)`.
@@ -292,25 +312,33 @@ public final class GuestFileSystem {
         if (change != null) {
             change.end(result >= 0);
         }
-        return ErrnoException.check(result);
+        ErrnoException.check(result);
+        // Python, for one, lists a directory again only if its time has changed.
+        Stream.of(from, to)
+                .filter(Objects::nonNull)
+                .forEach(it ->
+                        node(realStat(MountTable.parent(it.real())), it.mount()).touch(now()));
+        return result;
     }
 
     public void setPermissions(Location location, int mode) {
         requireWritable(location);
         files.copyFile(location.name());
-        real.checked(
-                SystemCall.FCHMODAT,
-                RealSystem.AT_FDCWD,
-                real.path(location.real()),
-                mode & PERMISSIONS);
-        disk.attributesChanged(location.real());
+        var stat = realStat(location.real());
+        setPermissions(location.real(), isSocket(stat) ? mode | STICKY : mode);
+        node(stat, location.mount()).touchAttributes(now());
+    }
+
+    void setPermissions(String path, int mode) {
+        real.checked(SystemCall.FCHMODAT, RealSystem.AT_FDCWD, real.path(path), mode & PERMISSIONS);
+        disk.attributesChanged(real.readLink(path).orElse(path));
     }
 
     /// @param time in nanoseconds since 1970
     public void setModified(Location location, long time) {
         requireWritable(location);
         files.copyFile(location.name());
-        node(realStat(location.real()), location.mount()).touch(time);
+        node(realStat(location.real()), location.mount()).setModified(time, now());
     }
 
     private static void requireWritable(Location location) {

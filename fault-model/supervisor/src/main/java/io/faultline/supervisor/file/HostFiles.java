@@ -1,6 +1,7 @@
 package io.faultline.supervisor.file;
 
 import io.faultline.jdk.Disk;
+import io.faultline.jdk.Folder;
 import io.faultline.jdk.Platform;
 
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The files of a host, which outlive its processes.
 public final class HostFiles {
@@ -27,7 +29,7 @@ public final class HostFiles {
 
     private final String root;
     private final String memory;
-    private final FileTemplate template;
+    private FileTemplate template;
 
     /// The files of the template that are not copied yet, by name.
     private final NavigableMap<String, FileNode> uncopied = new TreeMap<>();
@@ -54,12 +56,59 @@ public final class HostFiles {
                 existing.add(name);
             }
         }
+        for (var link : template.links().entrySet()) {
+            makeLink(link.getKey(), link.getValue());
+        }
         for (var name : template.files()) {
             if (!existing.contains(MountTable.parent(name))
                     || Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
                 uncopied.put(name, new FileNode(++lastNumber, Platform.BEGINNING));
             }
         }
+    }
+
+    /// Replaces the files of the template by those of another one, as an upgrade does. Other files
+    /// stay.
+    public void replaceTemplate(FileTemplate next) {
+        try {
+            for (var name :
+                    Stream.concat(template.files().stream(), template.links().keySet().stream())
+                            .toList()) {
+                var file = Path.of(root + name);
+                if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                        && Files.isDirectory(file.getParent())) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        template = next;
+        applyTemplate();
+    }
+
+    /// A [Path] cannot hold the two slashes of a prefixed absolute target, so that becomes a
+    /// relative one.
+    private void makeLink(String name, String target) {
+        var relative =
+                target.startsWith("/")
+                        ? "../".repeat(Path.of(name).getNameCount() - 1) + target.substring(1)
+                        : target;
+        try {
+            if (Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
+                Files.createSymbolicLink(
+                        Path.of(root + name), Path.of(Folder.LINK_PREFIX + relative));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The read-only directories of the template, each with its real path.
+    Map<String, String> readOnly() {
+        var all = new TreeMap<String, String>();
+        template.readOnly().forEach(name -> all.put(name, inTemplate(name)));
+        return all;
     }
 
     /// Creates a directory behind the disk model's back, so that it is durable.

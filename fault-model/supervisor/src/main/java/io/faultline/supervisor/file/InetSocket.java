@@ -1,5 +1,6 @@
 package io.faultline.supervisor.file;
 
+import io.faultline.jdk.Address;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.SocketCalls;
 import io.faultline.jdk.TcpCalls;
@@ -13,6 +14,13 @@ public final class InetSocket extends Description {
 
     private final SocketCalls socket;
     private final Runnable listener;
+    private final boolean isIpv6;
+
+    /// `IPV6_V6ONLY`. Nothing can reach such a socket, so it takes no port from the network.
+    private boolean isIpv6Only;
+
+    /// The address that it believes to have, if it is bound for IPv6 only; else null.
+    private Address unreachable;
 
     /// What was read with `MSG_PEEK`.
     private byte[] peeked = {};
@@ -21,8 +29,9 @@ public final class InetSocket extends Description {
     private long readTimeout;
     private long writeTimeout;
 
-    public InetSocket(SocketCalls socket, int flags, Runnable listener) {
+    public InetSocket(SocketCalls socket, boolean isIpv6, int flags, Runnable listener) {
         super(flags | OpenFlags.READ_WRITE, listener);
+        this.isIpv6 = isIpv6;
         this.socket = socket;
         this.listener = listener;
         socket.watch(this::changed);
@@ -30,6 +39,30 @@ public final class InetSocket extends Description {
 
     public SocketCalls calls() {
         return socket;
+    }
+
+    public boolean isIpv6() {
+        return isIpv6;
+    }
+
+    public boolean isIpv6Only() {
+        return isIpv6Only;
+    }
+
+    public void setIpv6Only(boolean only) {
+        isIpv6Only = only;
+    }
+
+    public int bind(Address address) {
+        if (isIpv6Only) {
+            unreachable = address;
+            return 0;
+        }
+        return socket.bind(address.host(), address.port());
+    }
+
+    public Address local() {
+        return unreachable == null ? socket.local() : unreachable;
     }
 
     public TcpCalls tcp() {
@@ -59,20 +92,20 @@ public final class InetSocket extends Description {
     }
 
     public void listen(int backlog) {
-        ErrnoException.check(tcp().listen(backlog));
+        ErrnoException.check(unreachable == null ? tcp().listen(backlog) : 0);
         isListening = true;
     }
 
     public InetSocket accept(int flags) {
         ErrnoException.failIf(!isListening, Errno.EINVAL);
-        var accepted = tcp().accept();
+        var accepted = unreachable == null ? tcp().accept() : null;
         ErrnoException.failIf(accepted == null, Errno.EAGAIN);
-        return new InetSocket(accepted, flags, listener);
+        return new InetSocket(accepted, isIpv6, flags, listener);
     }
 
     @Override
     public int ready() {
-        int events = socket.ready();
+        int events = unreachable == null ? socket.ready() : 0;
         boolean hasEnded =
                 isStream() && !isListening && OpenFlags.has(events, IN) && socket.available() == 0;
         return events | (hasEnded ? PEER_CLOSED : 0) | (peeked.length > 0 ? IN : 0);

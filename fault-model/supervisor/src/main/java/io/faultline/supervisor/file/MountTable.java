@@ -27,7 +27,8 @@ public final class MountTable {
                     "/lib",
                     "/lib64",
                     "/etc/ld.so.cache",
-                    "/etc/alternatives");
+                    "/etc/alternatives",
+                    "/etc/ssl");
     private static final List<String> DIRECTORIES = List.of("/tmp", "/var/tmp", "/etc", "/dev");
 
     /// `MAXSYMLINKS` of Linux.
@@ -36,6 +37,10 @@ public final class MountTable {
     private final RealSystem real;
     private final HostFiles files;
     private final List<String> installed = new ArrayList<>(SYSTEM);
+
+    /// Real directories that guests see read-only under another name, by that name.
+    private final Map<String, String> bound;
+
     private final Map<String, Optional<String>> links = new HashMap<>(); // never iterated
 
     /// Where a file is.
@@ -56,6 +61,7 @@ public final class MountTable {
     public MountTable(RealSystem real, HostFiles files, List<Path> installations) {
         this.real = real;
         this.files = files;
+        this.bound = files.readOnly();
         DIRECTORIES.forEach(this::makeDirectories);
         for (var directory : installations) {
             if (!isInstalled(directory.toString())) {
@@ -120,6 +126,14 @@ public final class MountTable {
         if (isInstalled(name)) {
             return new Location(name, name, Mount.INSTALLED);
         }
+        for (var mount : bound.entrySet()) {
+            if (isBelow(mount.getKey(), name)) {
+                return new Location(
+                        name,
+                        mount.getValue() + name.substring(mount.getKey().length()),
+                        Mount.INSTALLED);
+            }
+        }
         if (isBelow(SHARED_MEMORY, name)) {
             return new Location(
                     name, files.memory() + name.substring(SHARED_MEMORY.length()), Mount.MEMORY);
@@ -130,6 +144,11 @@ public final class MountTable {
 
     /// What guests call a real file.
     public String name(String path) {
+        for (var mount : bound.entrySet()) {
+            if (isBelow(mount.getValue(), path)) {
+                return mount.getKey() + path.substring(mount.getValue().length());
+            }
+        }
         if (isBelow(files.memory(), path)) {
             return SHARED_MEMORY + path.substring(files.memory().length());
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /// A real file or directory, which the supervisor holds open for a guest.
-public final class OpenFile extends SeekableFile {
+public final class OpenFile extends SeekableFile implements Directory {
     private final GuestFileSystem system;
     private final RealSystem real;
     private final long descriptor;
@@ -62,7 +62,20 @@ public final class OpenFile extends SeekableFile {
         return "/proc/" + real.call(SystemCall.GETPID) + "/fd/" + descriptor;
     }
 
-    /// What guests call the file now.
+    /// As `fchmod(2)`; the file may have no name.
+    public void setPermissions(int mode) {
+        ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
+        system.setPermissions(path(), mode);
+        node.touchAttributes(system.now());
+    }
+
+    /// @param time in nanoseconds since 1970
+    public void setModified(long time) {
+        ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
+        node.setModified(time, system.now());
+    }
+
+    @Override
     public String name() {
         return system.mounts().name(real.readLink(path()).orElseThrow());
     }
@@ -168,23 +181,14 @@ public final class OpenFile extends SeekableFile {
         opened.map(inode, path(), from, length, key);
     }
 
-    /// As `getdents64(2)`. The listing is taken when reading begins.
+    /// The listing is taken when reading begins.
+    @Override
     public byte[] readEntries(int limit) {
         ErrnoException.failIf(!isDirectory, Errno.ENOTDIR);
         if (position() == 0) {
             entries = system.list(this, descriptor, inode.device());
         }
-        var bytes = new ByteArrayOutputStream();
-        while (position() < entries.size()) {
-            var entry = entries.get((int) position()).encode(position() + 1);
-            if (bytes.size() + entry.length > limit) {
-                ErrnoException.failIf(bytes.size() == 0, Errno.EINVAL);
-                break;
-            }
-            bytes.writeBytes(entry);
-            moveTo(position() + 1);
-        }
-        return bytes.toByteArray();
+        return readEntries(entries, limit);
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.faultline.supervisor.file;
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+
 /// A description with a position.
 public abstract class SeekableFile extends Description {
     private static final int SEEK_SET = 0;
@@ -44,6 +47,21 @@ public abstract class SeekableFile extends Description {
         ErrnoException.failIf(target < 0, Errno.EINVAL);
         position = target;
         return position;
+    }
+
+    /// The next entries of a directory. The position counts them.
+    final byte[] readEntries(List<DirectoryEntry> entries, int limit) {
+        var bytes = new ByteArrayOutputStream();
+        while (position < entries.size()) {
+            var entry = entries.get((int) position).encode(position + 1);
+            if (bytes.size() + entry.length > limit) {
+                ErrnoException.failIf(bytes.size() == 0, Errno.EINVAL);
+                break;
+            }
+            bytes.writeBytes(entry);
+            position++;
+        }
+        return bytes.toByteArray();
     }
 
     public final long position() {

@@ -5,13 +5,18 @@ import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.Instructions;
 import io.faultline.supervisor.amd64.SystemCall;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 
 /// Starts the first process of a host, traced and filtered, and loads programs into processes.
 ///
@@ -29,10 +34,14 @@ public final class GuestLauncher {
     public static final int FIRST_FREE_DESCRIPTOR = SharedPages.DESCRIPTOR + 1;
 
     private static final String SHELL = "/bin/sh";
+    private static final long TABLES = SharedPages.SCRATCH + Abi.PAGE;
+    private static final int AT_EMPTY_PATH = 0x1000;
     private static final int O_CLOEXEC = 0x8_0000;
 
     /// `POSIX_SPAWN_` `SETPGROUP` keeps the terminal's signals away; also `SETSIGDEF`.
     private static final int SPAWN_FLAGS = 0x06;
+
+    private static final int ETXTBSY = 26;
 
     /// At least the size of the opaque structures of `posix_spawn`.
     private static final int OPAQUE = 1024;
@@ -68,6 +77,14 @@ public final class GuestLauncher {
     private final RealSystem real;
     private final SharedPages shared;
     private final LongSupplier random;
+
+    /// An ELF file.
+    ///
+    /// @param isPrivate whether its real path must not reach the guest
+    public record Binary(String path, boolean isPrivate) {}
+
+    /// An array of strings in a guest, and the address after it.
+    private record Table(long address, long end) {}
 
     /// This machine does not allow a step of the set-up. The message says what to do.
     public static final class DeniedException extends RuntimeException {
@@ -205,33 +222,115 @@ public final class GuestLauncher {
     ///
     /// @param environment each as `NAME=value`
     /// @throws ErrnoException as `execve` fails
-    public void load(Tracee tracee, String path, List<String> arguments, List<String> environment) {
-        long table = SharedPages.SCRATCH + Abi.PAGE;
-        var pointers = new long[arguments.size() + environment.size() + 2];
-        long free = table + (long) Long.BYTES * pointers.length;
-        int index = 0;
-        for (var strings : List.of(arguments, environment)) {
-            for (var string : strings) {
-                var bytes = (string + '\0').getBytes(StandardCharsets.UTF_8);
-                tracee.memory().write(free, bytes);
-                pointers[index++] = free;
-                free += bytes.length;
-            }
-            index++;
-        }
-        tracee.memory().writeLongs(table, pointers);
-        load(tracee, path, table, table + Long.BYTES * (arguments.size() + 1L));
+    public void load(
+            Tracee tracee, Binary binary, List<String> arguments, List<String> environment) {
+        var memory = tracee.memory();
+        var table = store(memory, TABLES, arguments, new long[0]);
+        execute(
+                tracee,
+                binary,
+                table.address,
+                store(memory, table.end, environment, new long[0]).address);
     }
 
     /// Replaces the program of a process, with arguments in its own memory.
     ///
+    /// @param leading if there are any, they replace the first argument
     /// @throws ErrnoException as `execve` fails
-    public void load(Tracee tracee, String path, long arguments, long environment) {
-        ErrnoException.check(
-                tracee.execute(SystemCall.EXECVE, shared.path(path), arguments, environment));
+    public void load(
+            Tracee tracee, Binary binary, List<String> leading, long arguments, long environment) {
+        var memory = tracee.memory();
+        if (leading.isEmpty()) {
+            execute(tracee, binary, arguments, environment);
+            return;
+        }
+        var rest =
+                LongStream.iterate(arguments, at -> at != 0, at -> at + Long.BYTES)
+                        .map(memory::readLong)
+                        .takeWhile(it -> it != 0)
+                        .skip(1);
+        execute(
+                tracee,
+                binary,
+                store(memory, TABLES, leading, rest.toArray()).address,
+                environment);
+    }
+
+    /// Writes an array of strings that ends with a null pointer.
+    ///
+    /// @param more pointers that follow the strings
+    private static Table store(
+            GuestMemory memory, long address, List<String> strings, long... more) {
+        var pointers = new long[strings.size() + more.length + 1];
+        System.arraycopy(more, 0, pointers, strings.size(), more.length);
+        long free = address + (long) Long.BYTES * pointers.length;
+        for (int i = 0; i < strings.size(); i++) {
+            var bytes = (strings.get(i) + '\0').getBytes(StandardCharsets.UTF_8);
+            memory.write(free, bytes);
+            pointers[i] = free;
+            free += bytes.length;
+        }
+        memory.writeLongs(address, pointers);
+        return new Table(address, free);
+    }
+
+    private void execute(Tracee tracee, Binary binary, long arguments, long environment) {
+        long result =
+                binary.isPrivate
+                        ? executePrivate(tracee, binary.path, arguments, environment)
+                        : tracee.execute(
+                                SystemCall.EXECVE,
+                                shared.path(binary.path),
+                                arguments,
+                                environment);
+        if (result == -ETXTBSY && binary.isPrivate) {
+            result = executeCopy(tracee, binary.path, arguments, environment);
+        }
+        ErrnoException.check(result);
         rewriteAuxiliaryVector(tracee);
         shared.mapInto(tracee);
         tracee.finish(0);
+    }
+
+    /// Linux puts the path on the new stack, so a private one is replaced by a descriptor.
+    private long executePrivate(Tracee tracee, String path, long arguments, long environment) {
+        long file =
+                ErrnoException.check(
+                        tracee.execute(
+                                SystemCall.OPENAT,
+                                RealSystem.AT_FDCWD,
+                                shared.path(path),
+                                O_CLOEXEC));
+        long result =
+                tracee.execute(
+                        SystemCall.EXECVEAT,
+                        file,
+                        shared.path(""),
+                        arguments,
+                        environment,
+                        AT_EMPTY_PATH);
+        if (result < 0) {
+            tracee.execute(SystemCall.CLOSE, file);
+        }
+        return result;
+    }
+
+    /// The disk model keeps a file open for writing while it has unsynced changes, and Linux does
+    /// not execute such a file.
+    private long executeCopy(Tracee tracee, String path, long arguments, long environment) {
+        try {
+            var directory = Files.createTempDirectory("faultline-executable");
+            var copy = directory.resolve("copy");
+            try {
+                Files.copy(Path.of(path), copy);
+                return executePrivate(tracee, copy.toString(), arguments, environment);
+            } finally {
+                Files.deleteIfExists(copy);
+                Files.delete(directory);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Replaces what Linux tells a new program on its stack (`getauxval(3)`).

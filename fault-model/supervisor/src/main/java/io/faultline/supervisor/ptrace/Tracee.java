@@ -287,7 +287,7 @@ public final class Tracee {
         return real.readWords(1)[0];
     }
 
-    void setSignalMask(long mask) {
+    public void setSignalMask(long mask) {
         ptrace(SETSIGMASK, Long.BYTES, real.words(mask));
     }
 

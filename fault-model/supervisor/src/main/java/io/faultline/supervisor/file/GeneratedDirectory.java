@@ -1,0 +1,51 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A read-only directory whose entries the supervisor has made, such as `/proc`.
+public final class GeneratedDirectory extends SeekableFile implements Directory {
+
+    private static final int SEARCHABLE = 0x16D;
+
+    private final String name;
+    private final List<DirectoryEntry> entries;
+
+    public GeneratedDirectory(String name, List<String> names) {
+        super(OpenFlags.READ_ONLY);
+        this.name = name;
+        entries =
+                Stream.concat(Stream.of(".", ".."), names.stream())
+                        .map(it -> new DirectoryEntry(it, 1, FileType.ANONYMOUS.code()))
+                        .toList();
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public byte[] readEntries(int limit) {
+        return readEntries(entries, limit);
+    }
+
+    @Override
+    public long size() {
+        return 0;
+    }
+
+    @Override
+    public byte[] readAt(long from, int limit) {
+        throw new ErrnoException(Errno.EISDIR);
+    }
+
+    @Override
+    public Abi.Stat stat() {
+        return FileType.DIRECTORY.stat(SEARCHABLE);
+    }
+}

@@ -1,0 +1,63 @@
+package io.faultline.driver;
+
+import com.jayway.jsonpath.JsonPath;
+import com.jayway.jsonpath.JsonPathException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/// The JSON fields whose values are Base64 on the wire, as in gRPC gateways such as etcd's.
+record Base64Fields(List<String> names) {
+
+    String encode(String json) {
+        return convert(
+                json,
+                it -> Base64.getEncoder().encodeToString(it.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// A body that is no JSON is left to those who read it.
+    String decode(String body) throws RequestException {
+        try {
+            return body.stripLeading().startsWith("{")
+                    ? convert(
+                            body,
+                            it ->
+                                    new String(
+                                            Base64.getDecoder().decode(it), StandardCharsets.UTF_8))
+                    : body;
+        } catch (IllegalArgumentException | JsonPathException _) {
+            throw RequestException.unreadable(
+                    "the fields %s of a response must be Base64; got %s"
+                            .formatted(names, RequestException.quote(body)));
+        }
+    }
+
+    private String convert(String json, UnaryOperator<String> conversion) {
+        if (names.isEmpty()) {
+            return json;
+        }
+        var document = JsonPath.parse(json);
+        convertIn(document.json(), conversion);
+        return document.jsonString();
+    }
+
+    @SuppressWarnings("unchecked") // The keys of a JSON object are strings.
+    private void convertIn(Object node, UnaryOperator<String> conversion) {
+        if (node instanceof List<?> elements) {
+            elements.forEach(it -> convertIn(it, conversion));
+        } else if (node instanceof Map<?, ?> fields) {
+            for (var field : ((Map<String, Object>) fields).entrySet()) {
+                if (names.contains(field.getKey())
+                        && (field.getValue() instanceof String
+                                || field.getValue() instanceof Number)) {
+                    field.setValue(conversion.apply(field.getValue().toString()));
+                } else {
+                    convertIn(field.getValue(), conversion);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.faultline.driver;
+
+import io.faultline.driver.RequestException.Cause;
+
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/// Sends Redis commands over pooled connections. With several hosts, each new connection goes to
+/// the master that the next Sentinel names.
+final class RedisTransport implements Transport {
+
+    private static final int SENTINEL_PORT = 26_379;
+
+    /// The errors with which a server declines a command before it runs it, because of its own
+    /// state.
+    private static final List<String> DECLINED =
+            List.of("READONLY", "LOADING", "MASTERDOWN", "NOREPLICAS", "MISCONF", "BUSY");
+
+    /// A script can fail after it has changed data.
+    private static final List<String> SCRIPTS = List.of("EVAL", "EVALSHA", "FCALL");
+
+    private final DriverArguments settings;
+    private final List<String> hosts;
+    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger turn = new AtomicInteger();
+
+    RedisTransport(DriverArguments settings) {
+        this.settings = settings;
+        hosts = settings.words("hosts");
+    }
+
+    @Override
+    public List<String> servers(DriverArguments request) {
+        return List.of(hosts.size() == 1 ? hosts.getFirst() : PRIMARY);
+    }
+
+    @Override
+    public int retries() {
+        return 0;
+    }
+
+    @Override
+    public Answer send(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException {
+        var words =
+                request.below("command").values().values().stream()
+                        .map(it -> Placeholders.fill(it, values))
+                        .toList();
+        var what = "%s on %s".formatted(RequestException.quote(String.join(" ", words)), server);
+        var pooled = idle.poll();
+        var connection = pooled == null ? connect(what) : pooled;
+        try {
+            var reply = execute(connection, words);
+            idle.add(connection);
+            return new Answer(what + " succeeded", reply);
+        } catch (JedisException e) {
+            close(connection);
+            // After a failover, the other connections lead to the old master too.
+            Stream.generate(idle::poll).takeWhile(it -> it != null).forEach(RedisTransport::close);
+            boolean isError = e instanceof JedisDataException;
+            boolean isDeclined = isError && DECLINED.stream().anyMatch(e.getMessage()::startsWith);
+            throw new RequestException(
+                    isError && !isDeclined ? Cause.REJECTED : Cause.UNAVAILABLE,
+                    what + " failed: " + e.getMessage(),
+                    isError && SCRIPTS.stream().noneMatch(words.getFirst()::equalsIgnoreCase));
+        }
+    }
+
+    private static List<String> execute(Connection connection, List<String> words) {
+        var command = new CommandArguments(() -> words.getFirst().getBytes(StandardCharsets.UTF_8));
+        words.stream().skip(1).forEach(command::add);
+        return texts(connection.executeCommand(command)).toList();
+    }
+
+    private static Stream<String> texts(Object reply) {
+        return switch (reply) {
+            case null -> Stream.empty();
+            case List<?> elements -> elements.stream().flatMap(RedisTransport::texts);
+            case byte[] bytes -> Stream.of(new String(bytes, StandardCharsets.UTF_8));
+            default -> Stream.of(reply.toString());
+        };
+    }
+
+    private Connection connect(String what) throws RequestException {
+        try {
+            var password = settings.optional("password").orElse(null);
+            return open(
+                    hosts.size() == 1
+                            ? new HostAndPort(hosts.getFirst(), settings.number("port"))
+                            : master(what),
+                    password);
+        } catch (JedisException e) {
+            throw new RequestException(
+                    Cause.UNAVAILABLE, what + " could not connect: " + e.getMessage(), true);
+        }
+    }
+
+    private HostAndPort master(String what) throws RequestException {
+        var host = hosts.get(Math.floorMod(turn.getAndIncrement(), hosts.size()));
+        try (var sentinel = open(new HostAndPort(host, SENTINEL_PORT), null)) {
+            var address =
+                    execute(sentinel, List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));
+            if (address.isEmpty()) {
+                throw new RequestException(
+                        Cause.REJECTED,
+                        "%s: the Sentinel on %s monitors no 'mymaster'".formatted(what, host),
+                        true);
+            }
+            return new HostAndPort(address.getFirst(), Integer.parseInt(address.getLast()));
+        }
+    }
+
+    private Connection open(HostAndPort address, String password) {
+        int timeout = Math.toIntExact(settings.duration("timeout").toMillis());
+        return new Connection(
+                address,
+                DefaultJedisClientConfig.builder()
+                        .timeoutMillis(timeout)
+                        .password(password)
+                        .build());
+    }
+
+    private static void close(Connection connection) {
+        try {
+            connection.close();
+        } catch (JedisException _) {
+            // It was broken already.
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.Kind;
+import io.faultline.model.fault.RoleRule;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.service.NativeServer;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Defines the roles `primary` and `leader` for the replicated services of a scenario, unless it
+/// has its own.
+final class ClusterRoles {
+
+    private static final String ROLES = "roles";
+
+    private ClusterRoles() {}
+
+    static Mapping addTo(Mapping scenario, Mapping programs) {
+        var rules = new LinkedHashMap<String, RoleRule>();
+        for (var service : ServiceKind.values()) {
+            if (programs.entries().stream()
+                    .anyMatch(it ->
+                            it.value() instanceof Mapping program && isCluster(program, service))) {
+                service.nativeServer()
+                        .flatMap(NativeServer::role)
+                        .ifPresent(it ->
+                                rules.merge(it.getKey(), it.getValue(), ClusterRoles::either));
+            }
+        }
+        if (rules.isEmpty()
+                || !(scenario.get(ROLES).orElse(new Mapping(programs.place(), List.of()))
+                        instanceof Mapping given)) {
+            return scenario;
+        }
+        var roles = given;
+        for (var rule : rules.entrySet()) {
+            roles = roles.completed(rule.getKey(), Unbinder.any(rule.getValue()));
+        }
+        return scenario.completed(ROLES, roles).with(ROLES, roles);
+    }
+
+    private static boolean isCluster(Mapping program, ServiceKind service) {
+        return program.get("service").orElse(null) instanceof Scalar name
+                && name.text().equals(Kind.name(service))
+                && program.get("replicas").orElse(null) instanceof Scalar count
+                && !count.text().equals("1");
+    }
+
+    private static RoleRule either(RoleRule one, RoleRule other) {
+        return new RoleRule(
+                Optional.empty(),
+                either(one.printed(), other.printed()),
+                either(one.until(), other.until()));
+    }
+
+    /// Each is a regular expression between slashes.
+    private static Optional<String> either(Optional<String> one, Optional<String> other) {
+        return Stream.concat(one.stream(), other.stream())
+                .reduce((first, second) ->
+                        first.substring(0, first.length() - 1) + "|" + second.substring(1));
+    }
+}

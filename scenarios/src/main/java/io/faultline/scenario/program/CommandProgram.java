@@ -1,0 +1,133 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.runtime.NativeLaunch;
+import io.faultline.scenario.format.Literal;
+import io.faultline.supervisor.NativeCommand;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Turns the `command` of a program into a launch under the supervisor.
+///
+/// The program sees its directory as `/app`, and the installations of its runtimes under their real
+/// names.
+public final class CommandProgram {
+
+    /// The working directory of every command.
+    public static final String DIRECTORY = "/app";
+
+    private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
+
+    /// The runtimes that a shell script finds in the same place as the user's shell does.
+    private static final List<String> RUNTIMES = List.of("python3", "node");
+
+    /// As in container images. Python would otherwise print its logs late, and lose them in a
+    /// crash.
+    private static final Map<String, String> DEFAULTS =
+            Map.of("LANG", "C.UTF-8", "PYTHONUNBUFFERED", "1");
+
+    private final ProgramSettings settings;
+    private final ProjectView view;
+    private final ExecutableSearch search;
+
+    /// @param settings of a program that has a command
+    public CommandProgram(ProgramSettings settings) {
+        this.settings = settings;
+        this.view = new ProjectView(Path.of(settings.directory().orElse("")));
+        this.search =
+                new ExecutableSearch(
+                        view.directory(),
+                        Optional.ofNullable(settings.environment().get("PATH")).map(Literal::text));
+    }
+
+    /// Why it cannot start, if it cannot.
+    Optional<String> mistake() {
+        try {
+            var steps =
+                    settings.before().orElse(List.of()).stream()
+                            .map(it -> it.command().orElseThrow());
+            Stream.concat(settings.command().stream(), steps).forEach(this::executable);
+            view.template();
+            return ServerChooser.obstacle().map("a command cannot run here: "::concat);
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    private Path executable(List<Literal> command) {
+        return search.require(command.getFirst().text());
+    }
+
+    /// Its executable, and the entries of its directory.
+    public Stream<Path> inputs() {
+        return Stream.concat(
+                Stream.of(executable(settings.command().orElseThrow())), view.entries().stream());
+    }
+
+    public NativeLaunch launch() {
+        var command = command(settings.command().orElseThrow());
+        var steps =
+                settings.before().orElse(List.of()).stream()
+                        .map(it -> command(it.command().orElseThrow()))
+                        .toList();
+        return new NativeLaunch(
+                command,
+                command,
+                NativeLaunch.SIGTERM,
+                view.template(),
+                Map.of(),
+                Optional.empty(),
+                steps);
+    }
+
+    private NativeCommand command(List<Literal> words) {
+        var executable = executable(words);
+        var environments =
+                view.pythonEnvironments().stream().map(it -> it.resolve("bin/python")).toList();
+        var programs =
+                Stream.of(
+                                Stream.of(executable),
+                                environments.stream(),
+                                RUNTIMES.stream().flatMap(it -> search.find(it).stream()))
+                        .flatMap(it -> it)
+                        .toList();
+        var environment = new HashMap<>(DEFAULTS);
+        environment.put(
+                "PATH",
+                Stream.concat(
+                                programs.stream()
+                                        .map(Path::getParent)
+                                        .filter(it -> it.endsWith("bin"))
+                                        .map(this::seen),
+                                Stream.of(SYSTEM_PATH.split(":")))
+                        .distinct()
+                        .collect(Collectors.joining(":")));
+        settings.environment().forEach((name, value) -> environment.put(name, value.text()));
+        var installations =
+                Stream.concat(
+                                programs.stream().flatMap(ExecutableSearch::installations),
+                                search.givenDirectories().map(ExecutableSearch::home))
+                        .filter(it ->
+                                !it.startsWith(view.directory())
+                                        && !view.directory().startsWith(it))
+                        .distinct()
+                        .toList();
+        var arguments =
+                Stream.concat(
+                                Stream.of(seen(executable)),
+                                words.stream().skip(1).map(Literal::text))
+                        .toList();
+        return new NativeCommand(arguments, environment, installations).in(DIRECTORY);
+    }
+
+    private String seen(Path real) {
+        return real.startsWith(view.directory())
+                ? Path.of(DIRECTORY).resolve(view.directory().relativize(real)).toString()
+                : real.toString();
+    }
+}

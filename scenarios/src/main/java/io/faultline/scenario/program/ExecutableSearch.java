@@ -1,0 +1,166 @@
+package io.faultline.scenario.program;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// Finds the executable of a command as a shell would, and the installations that it needs.
+///
+/// @param directory the real path of the working directory
+/// @param path the program's own `PATH`, if the scenario gives it one; else the user's is searched
+record ExecutableSearch(Path directory, Optional<String> path) {
+
+    private static final int MAX_LINKS = 40;
+    private static final int FIRST_LINE = 256;
+
+    /// What the shims of version managers stand for, by shim and directory.
+    private static final Map<List<Path>, Optional<Path>> SHIMS = new ConcurrentHashMap<>();
+
+    /// @throws IllegalArgumentException if there is none
+    Path require(String name) {
+        return find(name).orElseThrow(() -> new IllegalArgumentException(problem(name)));
+    }
+
+    private String problem(String name) {
+        if (name.contains(" ")) {
+            return "no program is called '%s'; write each word of the command as an entry of its own, as in [python3, app.py]"
+                    .formatted(name);
+        }
+        var file = new File(name.startsWith("/") ? null : directory.toFile(), name);
+        if (file.isFile()) {
+            return file.canExecute()
+                    ? "'%1$s' is not on the PATH; write ./%1$s for the file in %2$s"
+                            .formatted(name, directory)
+                    : "%s is not executable; run chmod +x on it, or name its interpreter first"
+                            .formatted(file.toPath().normalize());
+        }
+        return name.contains("/")
+                ? "no such file: %s; build it, or correct the command"
+                        .formatted(file.toPath().normalize())
+                : "'%s' is not on the PATH; install it, or give its path".formatted(name);
+    }
+
+    Optional<Path> find(String name) {
+        var directories =
+                name.contains("/")
+                        ? Stream.of(directory)
+                        : Stream.of(
+                                        path.or(() -> BuildEnvironment.current().get("PATH"))
+                                                .orElse("")
+                                                .split(":"))
+                                .filter(it -> !it.isEmpty())
+                                .map(this::real);
+        return directories
+                .map(it -> name.startsWith("/") ? new File(name) : new File(it.toFile(), name))
+                .filter(file -> file.isFile() && file.canExecute())
+                .map(file -> inRealDirectory(file.toPath()))
+                .flatMap(file ->
+                        (file.getParent().endsWith("shims")
+                                        ? SHIMS.computeIfAbsent(
+                                                List.of(file, directory), _ -> behindShim(file))
+                                        : Optional.of(file))
+                                .stream())
+                .findFirst();
+    }
+
+    /// The directories of the program's own `PATH`.
+    Stream<Path> givenDirectories() {
+        return path.stream()
+                .flatMap(it -> Stream.of(it.split(":")))
+                .filter(it -> !it.isEmpty())
+                .map(this::real)
+                .filter(Files::isDirectory);
+    }
+
+    private Path real(String seen) {
+        var name = Path.of(seen);
+        return directory.resolve(
+                name.startsWith(CommandProgram.DIRECTORY)
+                        ? Path.of(CommandProgram.DIRECTORY).relativize(name)
+                        : name);
+    }
+
+    /// The name of the file stays, because a virtual environment is recognised by it.
+    private static Path inRealDirectory(Path file) {
+        try {
+            return file.getParent().toRealPath().resolve(file.getFileName());
+        } catch (IOException _) {
+            return file.normalize();
+        }
+    }
+
+    /// Asks pyenv, asdf, mise or a similar tool, whose directory has the tool's name.
+    private Optional<Path> behindShim(Path shim) {
+        var home = shim.getParent().getParent();
+        var tool = home.getFileName().toString().replace(".", "");
+        var own = home.resolve("bin").resolve(tool);
+        try {
+            var process =
+                    new ProcessBuilder(
+                                    Files.isExecutable(own) ? "" + own : tool,
+                                    "which",
+                                    "" + shim.getFileName())
+                            .directory(directory.toFile())
+                            .redirectError(ProcessBuilder.Redirect.DISCARD)
+                            .start();
+            process.getOutputStream().close();
+            try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+                return output.lines().toList().stream()
+                        .map(Path::of)
+                        .filter(Files::isExecutable)
+                        .findFirst()
+                        .map(ExecutableSearch::inRealDirectory);
+            }
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Those of an executable, of the targets of its links, and of its interpreter.
+    static Stream<Path> installations(Path executable) {
+        return Stream.iterate(
+                        Optional.of(executable),
+                        Optional::isPresent,
+                        it -> it.flatMap(ExecutableSearch::next))
+                .limit(MAX_LINKS)
+                .map(Optional::orElseThrow)
+                .flatMap(it -> Stream.of(it, inRealDirectory(it)))
+                .map(it -> home(it.getParent()));
+    }
+
+    private static Optional<Path> next(Path file) {
+        try {
+            if (Files.isSymbolicLink(file)) {
+                return Optional.of(file.resolveSibling(Files.readSymbolicLink(file)).normalize());
+            }
+            try (var in = Files.newInputStream(file)) {
+                var start = new String(in.readNBytes(FIRST_LINE), StandardCharsets.UTF_8);
+                return Optional.of(start)
+                        .filter(it -> it.startsWith("#!"))
+                        .map(it -> Path.of(it.substring(2).strip().split("\\s")[0]))
+                        .filter(Path::isAbsolute);
+            }
+        } catch (IOException | InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The installation that a directory of programs belongs to. A home directory is none.
+    static Path home(Path programs) {
+        var parent = programs.getParent();
+        boolean isBin = programs.endsWith("bin") || programs.endsWith("sbin");
+        return isBin
+                        && programs.getNameCount() > 2
+                        && BuildEnvironment.current().homes().noneMatch(parent::equals)
+                ? parent
+                : programs;
+    }
+}

@@ -1,0 +1,123 @@
+package io.faultline.scenario.program;
+
+import io.faultline.supervisor.file.FileTemplate;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What a command sees of its directory. Each run has a private copy of the files, except for
+/// installed packages, which are read-only. Files that change by using Faultline are hidden.
+final class ProjectView {
+
+    private static final int MAX_FILES = 100_000;
+    private static final Set<String> HIDDEN =
+            Set.of(".git", ".hg", ".svn", ".idea", "__pycache__", ".pytest_cache", ".mypy_cache");
+
+    private final Path directory;
+    private FileTemplate template;
+    private int seen;
+
+    ProjectView(Path given) {
+        try {
+            directory = given.toRealPath();
+        } catch (IOException e) {
+            throw new IllegalArgumentException("no such directory: " + given, e);
+        }
+    }
+
+    /// Its real path.
+    Path directory() {
+        return directory;
+    }
+
+    /// @throws IllegalArgumentException if the directory cannot be read, or has too many files
+    FileTemplate template() {
+        if (template == null) {
+            try {
+                template = FileTemplate.of(directory, CommandProgram.DIRECTORY, this::access);
+            } catch (UncheckedIOException e) {
+                throw new IllegalArgumentException(
+                        "%s cannot be read; set 'directory' to one with only the program's files"
+                                .formatted(e.getCause().getMessage()),
+                        e);
+            }
+            // The scripts of a virtual environment name their interpreter by its real path.
+            template = pythonEnvironments().isEmpty() ? template : template.withRealName();
+        }
+        return template;
+    }
+
+    /// The real paths of Python's virtual environments in it.
+    List<Path> pythonEnvironments() {
+        return template().readOnly().stream()
+                .map(it ->
+                        directory.resolve(
+                                Path.of(CommandProgram.DIRECTORY).relativize(Path.of(it))))
+                .filter(ProjectView::isPythonEnvironment)
+                .toList();
+    }
+
+    /// Its files and directories, without hidden ones and installed packages.
+    List<Path> entries() {
+        try {
+            return BuildInputs.entries(directory).stream()
+                    .sorted()
+                    .filter(it -> Files.exists(it) && access(it) == FileTemplate.Access.PRIVATE)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private FileTemplate.Access access(Path entry) {
+        if (++seen > MAX_FILES) {
+            throw new IllegalArgumentException(
+                    "%s has more than %s files; set 'directory' to one with only the program's files"
+                            .formatted(directory, MAX_FILES));
+        }
+        if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+            return UnwatchedFiles.isScenario(entry)
+                    ? FileTemplate.Access.HIDDEN
+                    : FileTemplate.Access.PRIVATE;
+        }
+        if (HIDDEN.contains(entry.getFileName().toString())
+                || entry.equals(UserCache.folder())
+                || ProgramDirectories.contain(entry)
+                || holdsResults(entry)) {
+            return FileTemplate.Access.HIDDEN;
+        }
+        return entry.endsWith("node_modules") || isPythonEnvironment(entry)
+                ? FileTemplate.Access.READ_ONLY
+                : FileTemplate.Access.PRIVATE;
+    }
+
+    private static boolean isPythonEnvironment(Path directory) {
+        return Files.exists(directory.resolve("pyvenv.cfg"));
+    }
+
+    /// A compiler may also write to `out`, so that counts only if it has nothing else.
+    private static boolean holdsResults(Path directory) {
+        return UnwatchedFiles.hasResults(directory)
+                || Files.exists(directory.resolve(".lock")) && directory.toFile().list().length == 1
+                || directory.endsWith("out") && hasOnlyResults(directory);
+    }
+
+    private static boolean hasOnlyResults(Path directory) {
+        return UnwatchedFiles.hasResults(directory)
+                || Files.exists(directory.resolve(".lock"))
+                || Stream.ofNullable(directory.toFile().listFiles())
+                        .flatMap(Stream::of)
+                        .allMatch(it ->
+                                it.isDirectory()
+                                        ? hasOnlyResults(it.toPath())
+                                        : it.getName().startsWith(".")
+                                                || it.getName().startsWith("index.")
+                                                        && !it.getName().endsWith("js"));
+    }
+}
