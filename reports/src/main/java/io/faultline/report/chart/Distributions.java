@@ -12,17 +12,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/// How many of all times are no longer than so much: what was measured, and what was predicted.
-///
-/// @param title what took that long
-/// @param measured in nanoseconds, the shortest first
-/// @param predicted the same
-public record Distributions(String title, double[] measured, double[] predicted) {
+/// The cumulative histograms of two samples of times, in one plot.
+public record Distributions(String title, Sample solid, Sample dashed) {
 
     private static final int WIDTH = 760;
     private static final int HEIGHT = 260;
     private static final int LABELS = 8;
     private static final double MARGIN = 0.04;
+
+    /// @param times in nanoseconds, in any order; not empty
+    public record Sample(String name, double[] times) {}
+
+    public Distributions(String title, double[] measured, double[] predicted) {
+        this(title, new Sample("measured", measured), new Sample("predicted", predicted));
+    }
 
     /// The figure as a picture of its own, with a legend in it.
     public String alone() {
@@ -31,14 +34,17 @@ public record Distributions(String title, double[] measured, double[] predicted)
 
     /// The figure as an `svg` element.
     public String svg() {
-        double least = DoubleStream.of(measured[0], predicted[0]).min().orElseThrow();
-        double most = DoubleStream.of(last(measured), last(predicted)).max().orElseThrow();
+        var all =
+                DoubleStream.concat(Arrays.stream(solid.times), Arrays.stream(dashed.times))
+                        .summaryStatistics();
+        double least = all.getMin();
+        double most = all.getMax();
         double margin = Math.max(1, (most - least) * MARGIN);
         double from = least - margin;
         double to = most + margin;
         var data = new XYSeriesCollection();
-        data.addSeries(shares("measured", measured, from, to));
-        data.addSeries(shares("predicted", predicted, from, to));
+        data.addSeries(shares(solid.name, solid.times, from, to));
+        data.addSeries(shares(dashed.name, dashed.times, from, to));
         var domain = Axes.labelled(from, to, Axes.steps(from, to, LABELS, Scale.TIME), Ink.MUTED);
         domain.setInverted(false);
         var range =
@@ -63,17 +69,13 @@ public record Distributions(String title, double[] measured, double[] predicted)
                 1, new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, DASH, 0));
         plot.setRenderer(renderer);
         double low = from + (to - from) * 0.72;
-        plot.addAnnotation(Mark.text(low, 0.28, "measured: solid line", Ink.CURVE_2, 0));
-        plot.addAnnotation(Mark.text(low, 0.16, "predicted: dashed line", Ink.CURVE_4, 0));
+        plot.addAnnotation(Mark.text(low, 0.28, solid.name + ": solid line", Ink.CURVE_2, 0));
+        plot.addAnnotation(Mark.text(low, 0.16, dashed.name + ": dashed line", Ink.CURVE_4, 0));
         plot.setInsets(new RectangleInsets(10, 0, 0, 24));
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 
     private static final float[] DASH = {7, 4};
-
-    private static double last(double... times) {
-        return times[times.length - 1];
-    }
 
     private static XYSeries shares(String name, double[] times, double from, double to) {
         var series = new XYSeries(name);

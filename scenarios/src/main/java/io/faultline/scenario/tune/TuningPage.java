@@ -2,6 +2,7 @@ package io.faultline.scenario.tune;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
+import io.faultline.report.chart.Distributions;
 import io.faultline.report.chart.Tradeoff;
 import io.faultline.report.chart.Tradeoff.Point;
 import io.faultline.report.chart.Tradeoff.Side;
@@ -162,6 +163,24 @@ record TuningPage(
             html.raw("</tr>\n");
         }
         html.raw("</tbody></table></div></div>\n");
+        report.judged().stream()
+                .filter(figure -> figure.unit() == Figure.Unit.TIME)
+                .forEach(figure -> histogram(proof, figure, html));
+    }
+
+    private static void histogram(Proof proof, Figure figure, Html html) {
+        var current = new Distributions.Sample("current", proof.today().values(figure));
+        var best = new Distributions.Sample("best", proof.best().values(figure));
+        if (current.times().length == 0 || best.times().length == 0) {
+            return;
+        }
+        var title = "Cumulative histogram of " + figure.name();
+        html.raw("<figure class=\"card\"><figcaption>");
+        html.element("h3", title);
+        html.element("p", "The share of the fresh seeds whose run has at most this value.");
+        html.raw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
+        html.raw(new Distributions(title, current, best).svg());
+        html.raw("</div></figure>\n");
     }
 
     private void tradeoffs(Html html) {

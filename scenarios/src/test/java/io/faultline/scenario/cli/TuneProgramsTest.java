@@ -223,7 +223,7 @@ class TuneProgramsTest {
                 .endsWith(SCENARIO.replace("4000", "1000"));
         assertThat(folder.resolve("out/tune.html"))
                 .content()
-                .contains("success.gap max by timeout")
+                .contains("success.gap max by timeout", "Cumulative histogram of success.gap max")
                 .doesNotContain("of shard", "a shard");
     }
 
