@@ -1,0 +1,1 @@
+psql "$1" -c 'create table orders (ref text)'
