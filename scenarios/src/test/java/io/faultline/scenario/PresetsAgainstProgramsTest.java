@@ -1,0 +1,106 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.observation.Observed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.calibrate.Fit;
+import io.faultline.scenario.calibrate.Prediction;
+import io.faultline.scenario.campaign.LocalEngine;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.stream.DoubleStream;
+
+/// A preset predicts the failover times of the real programs, when both get the same fault. Each
+/// test prints its rows of the table in `docs/guide/model-or-run.md`.
+@Tag("slow")
+@Tag("languages")
+class PresetsAgainstProgramsTest {
+
+    private static final Path CALIBRATION =
+            Path.of("../docs/examples/calibration").toAbsolutePath();
+    private static final int MODEL_RUNS = 200;
+    private static final double TOLERANCE = 0.15;
+
+    private static Run real(String service, String file) {
+        return ServerScenarios.of(service, CALIBRATION.resolve("programs/" + file).toString())
+                .run();
+    }
+
+    /// The nanoseconds from each crash or pause to the next line with a text, in ascending order.
+    private static double[] timesUntil(String text, Run run) {
+        var times = DoubleStream.builder();
+        long fault = -1;
+        for (var entry : run.result().trace()) {
+            switch (entry.what()) {
+                case Observed.NodeCrashed _, Observed.NodePaused _ -> {
+                    assertThat(fault).as("no '%s' before %s", text, entry).isNegative();
+                    fault = entry.time().nanos();
+                }
+                case Printed it when it.line().contains(text) -> {
+                    if (fault >= 0) {
+                        times.add(entry.time().nanos() - fault);
+                    }
+                    fault = -1;
+                }
+                default -> {}
+            }
+        }
+        return times.build().sorted().toArray();
+    }
+
+    /// How much longer the preset's median is, as a share of the real one.
+    private static double difference(String model, Run real, String text) {
+        var scenario = new ScenarioParser(Judge.VOCABULARY).parse(CALIBRATION.resolve(model));
+        var metric = scenario.thresholds().keySet().iterator().next();
+        var fit =
+                new Fit(
+                        timesUntil(text, real),
+                        new Prediction(new LocalEngine(1), metric).times(scenario, MODEL_RUNS));
+        assertThat(fit.measured()).hasSizeGreaterThanOrEqualTo(20);
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %s | %d | %s | %s | %+.0f %% |%n",
+                model,
+                text,
+                fit.measured().length,
+                seconds(fit.measured()),
+                seconds(fit.predicted()),
+                100 * fit.difference(50));
+        return fit.difference(50);
+    }
+
+    private static String seconds(double... times) {
+        return String.format(
+                Locale.ROOT,
+                "%.2f s / %.2f s",
+                Fit.percentile(50, times) / 1e9,
+                Fit.percentile(90, times) / 1e9);
+    }
+
+    @Test
+    void etcdElectsALeaderWhenItsPresetDoes() {
+        assertThat(difference("etcd-3.yaml", real("etcd", "etcd.yaml"), " became leader at term "))
+                .isBetween(-TOLERANCE, TOLERANCE);
+    }
+
+    @Test
+    void sentinelsAgreeAndPromoteAReplicaWhenTheirPresetDoes() {
+        var run = real("redis", "sentinel.yaml");
+
+        assertThat(difference("redis-sentinel-5s.yaml", run, "+odown"))
+                .isBetween(-TOLERANCE, TOLERANCE);
+        assertThat(difference("redis-sentinel-5s.yaml", run, "MASTER MODE enabled"))
+                .isBetween(-TOLERANCE, TOLERANCE);
+    }
+
+    @Test
+    void patroniPromotesAStandbyWhenItsPresetDoes() {
+        assertThat(difference("patroni.yaml", real("etcd", "patroni.yaml"), "promoted self"))
+                .isBetween(-TOLERANCE, TOLERANCE);
+    }
+}
