@@ -75,3 +75,20 @@ defects:
     scenario: ../../docs/examples/applications/jgroups-raft/no-leader.yaml
     control: { release: 1.1.4.Final, electionTimeout: "true" }
     report: https://github.com/jgroups-extras/jgroups-raft/issues/306
+  # The control is the installed etcd, which must be 3.4.21 or later; conda-forge has no fixed release.
+  - name: etcd-14370
+    scenario: ../../docs/examples/applications/clusters/etcd-single.yaml
+    control: { release: "3.4" }
+    check: at-least-once
+    report: https://github.com/etcd-io/etcd/issues/14370
+  - name: postgres-failover
+    scenario: ../../docs/examples/applications/patroni/lost-writes.yaml
+    control: { synchronous: "true" }
+    check: at-least-once
+    report: https://patroni.readthedocs.io/en/latest/replication_modes.html
+  # No setting makes this failover safe. The control waits longer than any fault lasts.
+  - name: redis-failover
+    scenario: ../../docs/examples/applications/clusters/sentinel-swarm.yaml
+    control: { downAfter: "600000" }
+    check: at-least-once
+    report: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#consistency-under-partitions

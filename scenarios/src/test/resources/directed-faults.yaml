@@ -83,3 +83,22 @@ plans:
     faults: |
       - { during: 5s..30s, slow-disk: { nodes: [spool], factor: 200 } }
       - { every: 2300ms, for: 100ms, within: 8s..30s, kill: { nodes: [spool] } }
+
+  # Power fails after a response, but before the write-ahead log is synced.
+  etcd-14370:
+    seed: 1
+    faults: |
+      - { during: 1s..20s, slow-disk: { nodes: [etcd], factor: 30 } }
+      - { every: 2300ms, for: 100ms, within: 2s..20s, crash: { nodes: [etcd] } }
+
+  # The isolated primary acknowledges writes until it demotes itself, and is rewound afterwards.
+  postgres-failover:
+    seed: 1
+    faults: |
+      - { during: 5s..35s, network-split: { groups: [[db1, client], [db2, etcd]] } }
+
+  # The isolated master acknowledges writes, and discards them when it becomes a replica.
+  redis-failover:
+    seed: 1
+    faults: |
+      - { during: 8s..18s, network-split: { groups: [[redis1, client], [redis2, redis3]] } }
