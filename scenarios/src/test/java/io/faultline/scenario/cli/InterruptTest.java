@@ -165,7 +165,7 @@ class InterruptTest {
         } finally {
             process.destroyForcibly();
         }
-        assertThat(out.resolve("hosts/app.log")).content().contains("started");
+        assertThat(out.resolve("hosts/app/start-1.stdout")).content().contains("started");
     }
 
     /// The command cannot end, since nobody reads the pipe that it writes to.
