@@ -12,6 +12,8 @@ if os.environ["IDEMPOTENT"] == "true":
 
 
 class Payments(BaseHTTPRequestHandler):
+    timeout = 0.5  # The server has one thread, which a silent connection would block.
+
     def do_POST(self):
         payment = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         with database:
