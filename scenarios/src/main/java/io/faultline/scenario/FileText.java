@@ -8,6 +8,7 @@ import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.AgentPaths;
 import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.ProgramPaths;
 import io.faultline.scenario.program.SourceFile;
 
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ public final class FileText {
         var changed = changed(agents(programs, places), "classPath", places);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
-                changed = changed.with(entry.name(), program(agents(program, places), places));
+                var explicit = ProgramPaths.withDefaultDirectory(agents(program, places));
+                changed = changed.with(entry.name(), program(explicit, places));
             }
         }
         return comments + YamlWriter.write(whole.with(PROGRAMS, changed));

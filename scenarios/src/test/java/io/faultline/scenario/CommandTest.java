@@ -46,6 +46,18 @@ class CommandTest {
     }
 
     @Test
+    void aScenarioThatIsWrittenElsewhereKeepsTheDirectoryOfItsCommand() throws IOException {
+        script("start", "echo found");
+        sketch("{ command: [./start] }");
+        var text = FileText.outOf(project, Files.readString(project.resolve("app.yaml")));
+
+        var moved = write("a/b/app.yaml", FileText.into(project.resolve("a/b"), text));
+
+        assertThat(ServerScenarios.printed(Sketch.of(Source.of(moved)).run(), "app"))
+                .containsExactly("found");
+    }
+
+    @Test
     void aScriptChangesItsOwnCopyOfTheDirectoryAndNotItsPackages() throws IOException {
         write("data.txt", "original\n");
         write("node_modules/a/index.js", "package\n");

@@ -83,15 +83,16 @@ public record ProgramPaths(Inputs inputs) {
     }
 
     /// A command runs in the directory of the scenario, unless it names or inherits another.
+    public static Mapping withDefaultDirectory(Mapping program) {
+        return program.get("command")
+                .filter(_ -> program.get("like").isEmpty())
+                .map(it ->
+                        program.completed(DIRECTORY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
+                .orElse(program);
+    }
+
     private Mapping withDirectory(Mapping program) {
-        var completed =
-                program.get("command")
-                        .filter(_ -> program.get("like").isEmpty())
-                        .map(it ->
-                                program.completed(
-                                        DIRECTORY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
-                        .orElse(program);
-        return changed(completed, DIRECTORY, this::folder);
+        return changed(withDefaultDirectory(program), DIRECTORY, this::folder);
     }
 
     private Mapping withAgents(Mapping settings) {
