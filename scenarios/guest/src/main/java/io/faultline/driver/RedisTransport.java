@@ -23,8 +23,7 @@ final class RedisTransport implements Transport {
 
     private static final int SENTINEL_PORT = 26_379;
 
-    /// The errors with which a server declines a command before it runs it, because of its own
-    /// state.
+    /// The errors with which a server rejects a command without running it, because of its state.
     private static final List<String> DECLINED =
             List.of("READONLY", "LOADING", "MASTERDOWN", "NOREPLICAS", "MISCONF", "BUSY");
 

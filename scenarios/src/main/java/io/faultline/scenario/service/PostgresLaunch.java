@@ -57,7 +57,7 @@ final class PostgresLaunch extends NativeServer {
     }
 
     /// All hosts have the same initial data, so a standby needs no base backup. A promotion deletes
-    /// the signal file for good.
+    /// the signal file permanently.
     @Override
     Optional<String> join(Installation installation, Member member) {
         return Optional.of(
