@@ -31,7 +31,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
 
     private String problem(String name) {
         if (name.contains(" ")) {
-            return "no program is called '%s'; write each word of the command as an entry of its own, as in [python3, app.py]"
+            return "command not found: '%s'; write each word as a separate list entry, as in [python3, app.py]"
                     .formatted(name);
         }
         var file = new File(name.startsWith("/") ? null : directory.toFile(), name);
