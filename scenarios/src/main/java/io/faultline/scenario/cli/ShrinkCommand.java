@@ -44,7 +44,8 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "2m",
-            description = "Stops after this time and keeps the best result so far. Default: 2m.",
+            description =
+                    "Starts no run after this time, and keeps the best result so far. Default: 2m.",
             converter = Values.TimeBudget.class)
     private Duration budget;
 
@@ -69,6 +70,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        long start = System.nanoTime();
         var meant = source.read();
         var out = spec.commandLine().getOut();
         var err = spec.commandLine().getErr();
@@ -85,7 +87,7 @@ final class ShrinkCommand implements Callable<Integer> {
                 Optional.ofNullable(folder)
                         .orElseGet(() -> Results.folder(meant.scenario().name(), "shrunk"));
         Results.prepare(results);
-        long start = System.nanoTime();
+
         var engine = jobs.engine();
         var runs = new AtomicInteger();
         try (var _ = FolderLock.of(results);

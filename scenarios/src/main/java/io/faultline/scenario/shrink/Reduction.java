@@ -232,7 +232,8 @@ final class Reduction {
 
     /// What a change makes of the scenario; nothing if it makes no sense, or was refused.
     private Optional<Scenario> meaning(Draft candidate) {
-        if (left.stream().anyMatch(path -> !candidate.at(path).equals(draft.at(path)))) {
+        if (!complete
+                || left.stream().anyMatch(path -> !candidate.at(path).equals(draft.at(path)))) {
             return Optional.empty();
         }
         var text = candidate.yaml();

@@ -11,7 +11,9 @@ import io.faultline.scenario.campaign.Draft;
 import io.faultline.scenario.campaign.Draft.Path;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.Yaml;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -56,6 +58,7 @@ public final class Shrink {
     private static final Set<String> REPETITION =
             Set.of("every", "after", "renewal", "for", "jitter", "within", "times");
     private static final Path SEED = Path.of("seed");
+    private static final Path STEP_TIME = Path.of("programs", "stepTime");
 
     /// What is left as it is if there are programs, which need it to do their work.
     private static final Set<String> OF_PROGRAMS =
@@ -132,6 +135,7 @@ public final class Shrink {
         if (reduced.signature().isClean()) {
             return Optional.empty();
         }
+        Runner.of(scenario).expectSeries();
         new Shrink(reduced).shrink();
         return Optional.of(
                 new Shrunk(
@@ -146,7 +150,8 @@ public final class Shrink {
 
     private void shrink() {
         if (hasPrograms) {
-            reduced.leaveDefaultsOut(path -> isSetting(path) && !path.equals(SEED));
+            reduced.leaveDefaultsOut(
+                    path -> isSetting(path) && !path.equals(SEED) && !selectsCode(path));
         }
         repeat(() -> {
             // Settings come last: without one, a failure may need more faults and partitions.
@@ -154,6 +159,17 @@ public final class Shrink {
             fewerSettings();
             rounder();
         });
+    }
+
+    /// Whether the scenario may have other code without this setting. Parsing it would then resolve
+    /// libraries, build a project or install a server.
+    private boolean selectsCode(Path path) {
+        return path.isBelow("programs")
+                && switch (draft().at(path).orElse(null)) {
+                    case Yaml.Sequence list -> !list.items().isEmpty();
+                    case Yaml.Mapping mapping -> !mapping.entries().isEmpty();
+                    case null, default -> !path.equals(STEP_TIME);
+                };
     }
 
     /// Repeats a step until it changes nothing, or the time is over.
@@ -324,7 +340,7 @@ public final class Shrink {
     /// what is tolerated that could be broken first.
     private void fewerEntries(Predicate<Path> which) {
         var lists = new ArrayList<>(List.of(FAULTS, SCRIPT));
-        for (var path : draft().paths()) {
+        for (var path : paths()) {
             if (!lists.contains(path) && draft().size(path) > 0) {
                 lists.add(path);
             }
