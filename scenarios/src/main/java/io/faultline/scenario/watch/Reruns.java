@@ -8,6 +8,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.Written;
+import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.format.Problem;
 import io.faultline.scenario.worker.Running;
 
@@ -145,6 +146,7 @@ final class Reruns implements AutoCloseable {
             running = Optional.of(attempt);
             return before.then(NEUTRAL, "Running " + scenario.name(), "", List.of());
         });
+        Runner.of(scenario).expectSeries();
         var run = Run.of(scenario, subject.replay().apply(scenario), version, attempt);
         try {
             new HtmlReport().write(run.result(), folder);
