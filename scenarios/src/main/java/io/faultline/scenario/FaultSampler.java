@@ -4,17 +4,14 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Changed;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.fault.ConnectionBlackhole;
-import io.faultline.model.fault.ConnectionDelay;
-import io.faultline.model.fault.ConnectionReset;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.GracefulStop;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.Mode;
 import io.faultline.model.fault.NamedRole;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.fault.SlowDisk;
-import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Names;
 
 import java.util.List;
@@ -24,14 +21,6 @@ import java.util.stream.Stream;
 /// Samples single faults within the limits of a scenario's [Swarm], for a planner that chooses
 /// their times and victims itself.
 public final class FaultSampler {
-
-    /// Added to the default kinds. A swarm omits them only to keep the plans of released seeds.
-    private static final List<Class<? extends Fault>> FURTHER_KINDS =
-            List.of(
-                    Kill.class,
-                    ConnectionReset.class,
-                    ConnectionBlackhole.class,
-                    ConnectionDelay.class);
 
     private static final double SLOWER = 1000;
 
@@ -64,16 +53,18 @@ public final class FaultSampler {
 
     /// The kinds that may be sampled.
     public List<String> kinds() {
-        boolean areDefault =
-                swarm.kinds().isEmpty()
-                        || scenario.clients().isPresent()
-                                && ClientDefaults.areDefaultKinds(swarm.kinds());
-        var further =
-                FURTHER_KINDS.stream()
-                        .filter(kind -> areDefault && targets.admitsKind(kind))
-                        .map(Kind::name)
-                        .filter(kind -> !swarm.without().contains(kind));
-        return Stream.concat(swarm.permitted(scenario).stream(), further).distinct().toList();
+        // A swarm omits `kill` only to keep the plans of released seeds.
+        var kill =
+                Stream.of(Kind.name(Kill.class))
+                        .filter(kind ->
+                                swarm.hasDefaultKinds(scenario) && !swarm.without().contains(kind));
+        return Stream.of(
+                        swarm.permitted(scenario).stream(),
+                        kill,
+                        swarm.connectionKinds(scenario).stream())
+                .flatMap(it -> it)
+                .distinct()
+                .toList();
     }
 
     /// Whether a fault of this kind takes its victims out of service, whatever they do.
@@ -84,6 +75,11 @@ public final class FaultSampler {
     /// Whether a fault of this kind ends processes without warning.
     public static boolean isLethal(String kind) {
         return kind.equals(Kind.name(Kill.class)) || kind.equals(Kind.name(Crash.class));
+    }
+
+    /// Whether programs start again when a fault of this kind ends.
+    public static boolean isRestart(String kind) {
+        return isLethal(kind) || kind.equals(Kind.name(GracefulStop.class));
     }
 
     /// The scenario's own faults in a run with this seed.

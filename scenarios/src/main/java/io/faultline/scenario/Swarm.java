@@ -7,9 +7,14 @@ import io.faultline.model.Kind;
 import io.faultline.model.Probability;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.ConnectionBlackhole;
+import io.faultline.model.fault.ConnectionDelay;
+import io.faultline.model.fault.ConnectionReset;
 import io.faultline.model.fault.CoverUp;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.DiskFull;
+import io.faultline.model.fault.DnsDelay;
+import io.faultline.model.fault.DnsFailure;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.GracefulStop;
 import io.faultline.model.fault.Isolation;
@@ -21,6 +26,7 @@ import io.faultline.model.fault.RackOutage;
 import io.faultline.model.fault.RackSplit;
 import io.faultline.model.fault.RegionOutage;
 import io.faultline.model.fault.ZoneOutage;
+import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Span;
 
@@ -59,10 +65,11 @@ public record Swarm(
                 Probability strength,
         @Setting(
                         "the kinds of faults to generate; default: all but kill, disk-full,"
-                            + " cover-up, lying-votes, the outages of racks, zones and regions, and"
-                            + " the faults of DNS, addresses and single connections; with clients,"
-                            + " crashes, kills, stops, pauses, slowness, clock skew and network"
-                            + " faults. Kinds that cannot affect a scenario's programs are skipped")
+                            + " cover-up, lying-votes, address-change, idle-timeout and the outages"
+                            + " of racks, zones and regions; with clients, crashes, kills, stops,"
+                            + " pauses, slowness, clock skew and the faults of the network,"
+                            + " connections and DNS. Kinds that cannot affect a scenario's programs"
+                            + " are skipped, and models get no faults of connections or DNS")
                 List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
         @Setting(
@@ -79,6 +86,17 @@ public record Swarm(
                                         + " between half and twice as long",
                         byDefault = "false")
                 boolean shake) {
+
+    /// The faults of connections and DNS that programs get by default.
+    public static final List<String> CONNECTION_KINDS =
+            Stream.of(
+                            ConnectionReset.class,
+                            ConnectionBlackhole.class,
+                            ConnectionDelay.class,
+                            DnsFailure.class,
+                            DnsDelay.class)
+                    .map(Kind::name)
+                    .toList();
 
     private static final int MOST = 1000;
 
@@ -143,7 +161,8 @@ public record Swarm(
         }
     }
 
-    /// The kinds of faults that may be drawn. A [ProgramFault] must be named in `kinds`.
+    /// The kinds of faults that may be drawn. A [ProgramFault] is among them only if `kinds` names
+    /// it.
     public List<String> permitted() {
         return permitted(kinds, without);
     }
@@ -258,7 +277,34 @@ public record Swarm(
             add.accept(count, effective);
         }
         drawn.sort(Comparator.comparing(Swarm::from));
+        // These come last and from their own stream, so the others stay as in released plans.
+        var further = connectionKinds(scenario);
+        var coin = streams.stream("swarm/connections");
+        int room = faults - drawn.size();
+        if (!further.isEmpty() && room > 0 && coin.nextBoolean(0.5)) {
+            var enabled = on(coin, further);
+            for (int i = coin.nextInt(room); i >= 0; i--) {
+                add.accept(faults + i, enabled);
+            }
+        }
         return drawn;
+    }
+
+    /// The faults of connections and DNS that a swarm with the default kinds adds for programs.
+    List<String> connectionKinds(Scenario scenario) {
+        boolean hasPeers =
+                ProgramTargets.of(scenario)
+                        .filter(it -> it.admitsKind(ConnectionReset.class))
+                        .isPresent();
+        return hasPeers && hasDefaultKinds(scenario)
+                ? CONNECTION_KINDS.stream().filter(kind -> !without.contains(kind)).toList()
+                : List.of();
+    }
+
+    /// Whether the scenario leaves the kinds of faults to the default.
+    public boolean hasDefaultKinds(Scenario scenario) {
+        return kinds.isEmpty()
+                || scenario.clients().isPresent() && ClientDefaults.areDefaultKinds(kinds);
     }
 
     /// Those that may be drawn for a system. Where every zone is one rack, racks fall apart as

@@ -89,11 +89,32 @@ class ProgramSwarmTest {
     }
 
     @Test
+    void theDefaultKindsIncludeTheFaultsOfConnectionsAndDns() {
+        assertThat(kinds(SYSTEM, Map.of())).containsAll(Swarm.CONNECTION_KINDS);
+        assertThat(kinds(SYSTEM, Map.of("swarm.without", "[dns-delay]")))
+                .doesNotContain("dns-delay");
+        assertThat(kinds(SYSTEM, Map.of("swarm.kinds", "[pause]"))).containsOnly("pause");
+    }
+
+    @Test
+    void theFaultsOfConnectionsAndDnsLeaveTheOtherFaultsOfASeedInPlace() {
+        var scenario = parse(SYSTEM, Map.of());
+        var former = parse(SYSTEM, Map.of("swarm.without", Swarm.CONNECTION_KINDS.toString()));
+        for (int seed = 1; seed <= 100; seed++) {
+            assertThat(scenario.withSeed(seed).drawn().faults())
+                    .hasSizeLessThanOrEqualTo(8)
+                    .startsWith(
+                            former.withSeed(seed).drawn().faults().toArray(PlannedFault[]::new));
+        }
+    }
+
+    @Test
     void aSingleHostGetsNoNetworkFaults() {
         assertThat(kinds(SYSTEM.replace(", replicas: 4", ""), Map.of()))
                 .contains("crash", "pause", "slow-disk")
                 .noneMatch(kind -> kind.startsWith("message-") || kind.endsWith("-split"))
-                .doesNotContain("isolation", "bridge", "swizzle", "clogged-link");
+                .doesNotContain("isolation", "bridge", "swizzle", "clogged-link")
+                .doesNotContainAnyElementsOf(Swarm.CONNECTION_KINDS);
     }
 
     @Test

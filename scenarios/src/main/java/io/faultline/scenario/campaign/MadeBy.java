@@ -79,6 +79,12 @@ public record MadeBy(List<String> versions) {
         return versions.stream().allMatch(it -> !namesCommit(it) || RELEASES.contains(it));
     }
 
+    /// Whether they precede the faults of connections and DNS in the default swarm of programs.
+    public boolean precedeConnectionFaults() {
+        return versions.stream()
+                .allMatch(it -> !namesCommit(it) || RELEASES.subList(0, 2).contains(it));
+    }
+
     private static boolean namesCommit(String version) {
         return version.contains("+");
     }
