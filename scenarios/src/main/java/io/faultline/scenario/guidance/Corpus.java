@@ -26,6 +26,7 @@ final class Corpus {
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Integer, Integer> runsWithFeature = new HashMap<>(); // never iterated
     private final Map<Trigger, Usage> triggers = new LinkedHashMap<>();
+    private final FiringOdds odds = new FiringOdds();
     private int runs;
 
     private static final class Entry {
@@ -52,11 +53,18 @@ final class Corpus {
     }
 
     /// A moment of an earlier run, from which a new run takes another course.
-    record Branch(GuidedPlan plan, Moment moment) {}
+    record Branch(GuidedPlan plan, Feedback feedback, Moment moment) {
+
+        /// Whether the fault at a position took effect in that run, as far as is known.
+        boolean tookEffect(int position) {
+            return feedback.reach().map(it -> it.effective().contains(position)).orElse(true);
+        }
+    }
 
     /// @param plan empty if the run must not be varied
     void add(Optional<GuidedPlan> plan, Feedback feedback) {
         runs++;
+        feedback.reach().ifPresent(odds::add);
         boolean isNew = false;
         for (int feature : feedback.features()) {
             isNew |= runsWithFeature.merge(feature, 1, Integer::sum) == 1;
@@ -94,10 +102,18 @@ final class Corpus {
         return triggers.get(trigger).isScarce();
     }
 
-    /// Chooses a trigger for a new run. It should be likely to occur there.
-    Optional<Trigger> chooseTrigger(Dice dice) {
+    FiringOdds odds() {
+        return odds;
+    }
+
+    List<Trigger> triggers() {
+        return List.copyOf(triggers.keySet());
+    }
+
+    /// Chooses a trigger for a new run.
+    Optional<Trigger> chooseTrigger(List<Trigger> candidates, Dice dice) {
         return choose(
-                List.copyOf(triggers.keySet()),
+                candidates,
                 (Usage usage) -> (usage.isScarce() ? SCARCE_WEIGHT : 1.0) * usage.runs / runs,
                 dice);
     }
@@ -112,14 +128,15 @@ final class Corpus {
         entry.variations++;
         var usable =
                 entry.feedback.moments().stream()
-                        .filter(moment -> isUsable.test(new Branch(entry.plan, moment)))
+                        .filter(moment ->
+                                isUsable.test(new Branch(entry.plan, entry.feedback, moment)))
                         .toList();
         return choose(
                         usable.stream().map(Moment::trigger).distinct().toList(),
                         it -> 1.0 / it.runs,
                         dice)
                 .map(trigger -> usable.stream().filter(it -> it.trigger().equals(trigger)).toList())
-                .map(moments -> new Branch(entry.plan, dice.any(moments)));
+                .map(moments -> new Branch(entry.plan, entry.feedback, dice.any(moments)));
     }
 
     /// A group is chosen first, so that verbose logs do not crowd out files and sockets.

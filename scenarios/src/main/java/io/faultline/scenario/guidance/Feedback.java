@@ -2,6 +2,7 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.SystemCallObserved;
 import io.faultline.scenario.Phases;
@@ -16,8 +17,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// What a guided search learns from one run.
@@ -25,7 +29,9 @@ import java.util.TreeSet;
 /// @param features hashes of the triggers that occurred, and of each two that a process first
 ///   reached in succession. The pairs distinguish paths through recovery
 /// @param moments a sample of the occurrences of triggers during chaos
-public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
+/// @param reach empty in the records of earlier releases
+public record Feedback(
+        SortedSet<Integer> features, List<Moment> moments, Optional<TriggerReach> reach) {
 
     /// These bound the size of a run's record. Each source has one quota for the warm-up and
     /// another for the rest, so that verbose start-up logs cannot hide a recovery.
@@ -33,6 +39,7 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
 
     private static final int TRIGGERS_PER_SOURCE = 24;
     private static final int MOMENTS_PER_TRIGGER = 3;
+    private static final int TRIGGERS_PER_HOST = 500;
 
     /// Lines that a host prints within this many nanoseconds are equivalent targets.
     private static final long BURST = 200_000;
@@ -49,11 +56,11 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
 
     /// @param phases as they were in the run
     public static Feedback of(Trace trace, Phases phases) {
-        var kinds = new ArrayList<Class<?>>(List.of(ProgramStarted.class));
+        var kinds = new ArrayList<Class<?>>(List.of(ProgramStarted.class, FaultTookEffect.class));
         Arrays.stream(Trigger.Source.values()).forEach(source -> kinds.add(source.kind()));
         var reader = new Reader(phases);
         trace.only(kinds).forEach(reader::read);
-        return new Feedback(reader.features, reader.sample());
+        return new Feedback(reader.features, reader.sample(), Optional.of(reader.reach()));
     }
 
     private static final class Reader {
@@ -63,6 +70,12 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
         private final Map<String, Life> lives = new HashMap<>(); // looked up, never iterated
 
         private final Map<Quota, Integer> used = new HashMap<>(); // looked up, never iterated
+
+        private final SortedMap<String, Long> lastStarts = new TreeMap<>();
+        private final Map<String, SortedMap<Integer, Long>> lastTimes =
+                new HashMap<>(); // never iterated
+        private final SortedSet<Integer> effective = new TreeSet<>();
+        private long lastFault = -1;
 
         private record Quota(Trigger.Source source, boolean isWarmup) {}
 
@@ -80,6 +93,12 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
         void read(Trace.Entry entry) {
             if (entry.what() instanceof ProgramStarted) {
                 lives.remove(entry.actor());
+                lastStarts.merge(entry.actor(), inChaos(entry.time()), Math::max);
+                return;
+            }
+            if (entry.what() instanceof FaultTookEffect fault) {
+                effective.add(fault.fault());
+                lastFault = Math.max(lastFault, inChaos(entry.time()));
                 return;
             }
             var host =
@@ -89,7 +108,31 @@ public record Feedback(SortedSet<Integer> features, List<Moment> moments) {
             Trigger.of(entry.what()).ifPresent(trigger -> add(trigger, host, entry.time()));
         }
 
+        /// Milliseconds from the start of chaos; negative outside it.
+        private long inChaos(SimTime time) {
+            var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
+            return at.isNegative() || at.compareTo(phases.chaos()) >= 0 ? -1 : at.toMillis();
+        }
+
+        TriggerReach reach() {
+            var hosts = new TreeMap<String, TriggerReach.Host>();
+            lastStarts.forEach((host, start) -> {
+                var last = lastTimes.getOrDefault(host, new TreeMap<>());
+                hosts.put(
+                        host,
+                        new TriggerReach.Host(
+                                start, List.copyOf(last.keySet()), List.copyOf(last.values())));
+            });
+            return new TriggerReach(effective, lastFault, hosts);
+        }
+
         private void add(Trigger trigger, String host, SimTime time) {
+            var last = lastTimes.computeIfAbsent(host, _ -> new TreeMap<>());
+            if (inChaos(time) >= 0
+                    && (last.size() < TRIGGERS_PER_HOST
+                            || last.containsKey(trigger.fingerprint()))) {
+                last.put(trigger.fingerprint(), inChaos(time));
+            }
             var life = lives.computeIfAbsent(host, _ -> new Life());
             var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
             var quota = new Quota(trigger.source(), at.isNegative());

@@ -7,10 +7,12 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.guidance.Corpus.Branch;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Plans runs from the feedback of earlier ones. A plan is either new, or replays a run of the
 /// corpus up to a moment and continues with other faults. Both aim faults at known triggers.
@@ -82,7 +84,7 @@ public final class Guide {
             return variation(branch.get(), pace, dice);
         }
         var builder = new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaos, pace, dice);
-        fill(builder, sampler.limit(), pace, dice);
+        fill(builder, 0, sampler.limit(), pace, dice);
         boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD);
         return new GuidedPlan(seed, variesLoad, sampler.ownFaults(seed), builder.faults());
     }
@@ -91,13 +93,29 @@ public final class Guide {
         var parent = branch.plan();
         var moment = branch.moment();
         var faults = new ArrayList<>(prefix(branch));
+        var idle =
+                IntStream.range(0, faults.size())
+                        .filter(i -> !branch.tookEffect(parent.own().size() + i))
+                        .boxed()
+                        .collect(Collectors.toCollection(ArrayDeque::new));
         long earliest = moment.at().plus(LOOKAHEAD).toMillis() + 1;
-        int slots = earliest < chaos.toMillis() ? sampler.limit() - faults.size() - 1 : 0;
+        int slots =
+                earliest < chaos.toMillis() ? sampler.limit() - faults.size() + idle.size() - 1 : 0;
         var builder =
                 new PlanBuilder(sampler, corpus.hostsWithFiles(), earliest, chaos, pace, dice);
-        builder.addAimed(moment.trigger(), moment.host(), moment.at().toMillis(), slots == 0);
-        fill(builder, slots, pace, dice);
-        faults.addAll(builder.faults());
+        builder.addAimed(
+                new Aim(moment.trigger(), Optional.of(moment.host()), moment.at().toMillis()),
+                slots == 0,
+                1 + slots / 2);
+        fill(builder, earliest, slots, pace, dice);
+        // A fault without effect can give up its position, and the others keep theirs.
+        for (var fault : builder.faults()) {
+            if (idle.isEmpty()) {
+                faults.add(fault);
+            } else {
+                faults.set(idle.remove(), fault);
+            }
+        }
         return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.own(), faults);
     }
 
@@ -113,20 +131,20 @@ public final class Guide {
     }
 
     /// Adds up to `slots` faults. Short faults leave room for more aimed ones.
-    private void fill(PlanBuilder builder, int slots, double pace, Dice dice) {
+    private void fill(PlanBuilder builder, long earliest, int slots, double pace, Dice dice) {
         boolean restarts = slots > 2 && dice.chance(FINAL_RESTART) && builder.addRestart();
         int left = restarts ? slots - 1 : slots;
         boolean isMostlyAimed =
                 dice.chance(MOSTLY_AIMED * (1 - pace)) && !corpus.hostsWithFiles().isEmpty();
         double share = isMostlyAimed ? dice.uniform(0.5, 0.9) : dice.uniform(0.1, 0.45);
-        var triggers =
-                Stream.generate(() -> corpus.chooseTrigger(dice))
-                        .limit(Math.clamp(Math.round(left * share), 0, Math.max(0, left - 1)))
-                        .flatMap(Optional::stream)
-                        .toList();
-        builder.addTimed(left - triggers.size());
-        for (var trigger : triggers) {
-            builder.addAimed(trigger, corpus.hosts(trigger), corpus.isScarce(trigger));
+        int aimed =
+                corpus.triggers().isEmpty()
+                        ? 0
+                        : Math.clamp(Math.round(left * share), 0, Math.max(0, left - 1));
+        builder.addTimed(left - aimed);
+        var aims = new Aims(corpus, builder.strikes(), earliest, chaos.toMillis(), dice);
+        for (int i = 0; i < aimed; i++) {
+            aims.next().ifPresent(aim -> builder.addAimed(aim, false, aimed));
         }
     }
 }

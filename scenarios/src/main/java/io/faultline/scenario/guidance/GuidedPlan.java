@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /// @param seed the seed of the run; a variation has that of the plan that it varies
 /// @param variesLoad whether it turns on `programs.varyLoad`
 /// @param own the scenario's own faults
-/// @param generated roughly in order of their start, so that a prefix keeps its positions, and with
-///   them its random numbers
+/// @param generated roughly in order of their start; a variation keeps the positions of those that
+///   it replays, and with them their random numbers
 public record GuidedPlan(
         long seed, boolean variesLoad, List<PlannedFault> own, List<PlannedFault> generated) {
 

@@ -11,6 +11,7 @@ import io.faultline.scenario.Every;
 import io.faultline.scenario.FaultSampler;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.format.Span;
+import io.faultline.scenario.guidance.TimedFaults.Strike;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,12 @@ final class PlanBuilder {
     private static final int MAX_REPEATS = 4;
     private static final long LONGEST_DELAY = 1000;
 
+    /// The load of all aimed faults together, if each occurrence fires.
+    private static final double AIMED_LOAD = 0.25;
+
+    /// The fraction of aimed faults that may last long enough for timeouts, whatever their load.
+    private static final double UNBOUNDED = 0.1;
+
     private final FaultSampler sampler;
     private final List<String> hostsWithFiles;
     private final Dice dice;
@@ -54,12 +61,8 @@ final class PlanBuilder {
     private final List<String> kinds;
     private final List<PlannedFault> faults = new ArrayList<>();
 
-    private final List<Strike> strikes = new ArrayList<>();
-
-    /// One occurrence of a timed fault.
-    ///
-    /// @param down the hosts that it takes out of service
-    private record Strike(long from, long to, List<NodeId> down) {}
+    private final TimedFaults strikes;
+    private PlannedFault finalRestart;
 
     /// @param earliest no timed fault starts before this
     /// @param pace from 0 for the fastest tempo to 1 for the slowest
@@ -75,6 +78,7 @@ final class PlanBuilder {
         this.dice = dice;
         this.earliest = earliest;
         this.chaos = chaos.toMillis();
+        this.strikes = new TimedFaults(this.chaos);
         this.tempo = Math.max(1, this.chaos * FASTEST * StrictMath.pow(SLOWEST / FASTEST, pace));
         this.kinds = enabledKinds();
     }
@@ -113,7 +117,11 @@ final class PlanBuilder {
             return false;
         }
         return fault(victims, lethalKinds())
-                .map(it -> faults.add(new PlannedFault(new During(span(start, chaos)), it)))
+                .map(it -> new PlannedFault(new During(span(start, chaos)), it))
+                .map(it -> {
+                    finalRestart = it;
+                    return faults.add(it);
+                })
                 .isPresent();
     }
 
@@ -147,11 +155,22 @@ final class PlanBuilder {
     ///
     /// @return the load that it adds, in milliseconds of one host's outage
     private double addTimed(long start, long length, int repeats) {
-        boolean isFirst = strikes.isEmpty();
-        var victims = victims(start);
+        boolean isFirst = faults.stream().allMatch(it -> it.equals(finalRestart));
+        var victims = victims(start, start + length);
+        if (victims.isEmpty()) {
+            return 0;
+        }
+        var named =
+                fault(
+                        victims,
+                        isFirst || isBrief(length) || dice.chance(0.5)
+                                ? preferOutages(kinds)
+                                : kinds);
         var fault =
-                fault(victims, isFirst || dice.chance(0.5) ? preferOutages(kinds) : kinds)
-                        .map(it -> isFirst || length > 3 * tempo ? it : perhapsAtRole(it));
+                named.map(it ->
+                        isFirst || length > 3 * tempo || strikes.isDisturbed(start)
+                                ? it
+                                : perhapsAtRole(it));
         if (fault.isEmpty()) {
             return 0;
         }
@@ -172,21 +191,26 @@ final class PlanBuilder {
                                 fault.get()));
         boolean isOutage = FaultSampler.isOutage(Kind.name(fault.get()));
         for (long at = start; at < end; at += period) {
-            strikes.add(new Strike(at, at + length, isOutage ? victims : List.of()));
+            strikes.add(
+                    new Strike(
+                            at,
+                            at + length,
+                            isOutage && fault.equals(named) ? victims : List.of(),
+                            FaultSampler.isRestart(Kind.name(fault.get()))));
         }
         return Math.min(times * length, end - start)
                 * victims.size()
                 * (isOutage ? 1 : DEGRADATION);
     }
 
-    /// Mostly one host, and one that is up at that time.
-    private List<NodeId> victims(long time) {
-        var up = new ArrayList<>(sampler.targets());
-        strikes.stream()
-                .filter(it -> it.from <= time && time < it.to)
-                .forEach(it -> up.removeAll(it.down));
+    /// Mostly one host, and none on which the fault would mask another or be masked.
+    private List<NodeId> victims(long from, long to) {
+        var up =
+                sampler.targets().stream()
+                        .filter(it -> !strikes.isDown(it, from) && !strikes.wouldMask(it, from, to))
+                        .toList();
         if (up.isEmpty()) {
-            return List.of(dice.any(sampler.targets()));
+            return up;
         }
         var first = dice.any(up);
         boolean areSeveral = dice.chance(0.12);
@@ -205,16 +229,21 @@ final class PlanBuilder {
 
     /// Often shortly after the start or end of another fault; else anywhere.
     private long start(long length) {
-        if (!strikes.isEmpty() && dice.chance(0.3)) {
-            var other = dice.any(strikes);
+        if (!strikes.all().isEmpty() && dice.chance(0.3)) {
+            var other = dice.any(strikes.all());
             long soon =
-                    (dice.chance(0.4) ? other.from : other.to)
+                    (dice.chance(0.4) ? other.from() : other.to())
                             + (long) (tempo * dice.logUniform(0.01, 1));
             if (soon >= earliest && soon < chaos - Math.min(length, tempo) / 2) {
                 return soon;
             }
         }
         return (long) dice.uniform(earliest, Math.max(earliest, chaos - length / 2 - 1));
+    }
+
+    /// Whether a fault that needs a message or a disk operation would probably meet none.
+    private boolean isBrief(long length) {
+        return length < chaos * FASTEST / 2;
     }
 
     /// Mostly near the tempo, but brief and long faults occur in every plan.
@@ -231,52 +260,44 @@ final class PlanBuilder {
         return Math.max(1, (long) length);
     }
 
-    /// Adds a fault that follows a trigger. Mostly its window opens with the start or end of a
-    /// timed fault, because rare triggers occur while the system reacts to one.
-    ///
-    /// @param hosts those on which the trigger is known to occur
-    /// @param isScarce whether a late window would probably miss it
-    void addAimed(Trigger trigger, List<String> hosts, boolean isScarce) {
-        if (isScarce) {
-            addAimed(trigger, dice.any(hosts), earliest, false);
-            return;
-        }
-        if (strikes.isEmpty() || dice.chance(0.5)) {
-            addAimed(
-                    trigger,
-                    dice.any(hosts),
-                    (long) dice.uniform(earliest, earliest + 0.8 * (chaos - earliest)),
-                    false);
-            return;
-        }
-        var strike = dice.any(strikes);
-        var returning = hosts.stream().filter(it -> strike.down.contains(new NodeId(it))).toList();
-        if (strike.to < chaos && !returning.isEmpty() && dice.chance(0.6)) {
-            addAimed(trigger, dice.any(returning), strike.to, false);
-        } else {
-            addAimed(trigger, dice.any(hosts), strike.from, false);
-        }
+    /// The occurrences of the timed faults so far.
+    TimedFaults strikes() {
+        return strikes;
     }
 
-    /// Adds a fault that follows a trigger on a host, from a time on.
+    /// Adds a fault that follows a trigger.
     ///
     /// @param mustTakeEffect whether it has to be an immediate outage of named hosts
-    void addAimed(Trigger trigger, String host, long from, boolean mustTakeEffect) {
+    /// @param peers the number of aimed faults in the plan
+    void addAimed(Aim aim, boolean mustTakeEffect, int peers) {
         int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
-        var own = new NodeId(host);
-        boolean isCrashPoint = isCrashPoint(trigger, own);
-        var victims = isCrashPoint ? List.of(own) : victims(own);
+        double share =
+                AIMED_LOAD * (chaos - earliest) * Math.max(2, sampler.targets().size()) / peers;
+        long length =
+                Math.clamp(
+                        (long) (dice.chance(UNBOUNDED) ? 3 * tempo : share / times), 1, length());
+        var own = aim.host().map(NodeId::new);
+        boolean isCrashPoint = own.filter(it -> isCrashPoint(aim.trigger(), it)).isPresent();
+        var victims = isCrashPoint ? List.of(own.get()) : victims(own, aim.from());
         var delay = mustTakeEffect || isCrashPoint ? new Constant(0) : delay();
-        var choices = mustTakeEffect || dice.chance(0.6) ? preferOutages(kinds) : kinds;
+        var choices =
+                mustTakeEffect || isBrief(length) || dice.chance(0.6)
+                        ? preferOutages(kinds)
+                        : kinds;
         fault(victims, isCrashPoint ? lethalKinds() : choices)
-                .map(it -> mustTakeEffect || victims.contains(own) ? it : perhapsAtRole(it))
+                .map(it ->
+                        mustTakeEffect
+                                        || own.filter(victims::contains).isPresent()
+                                        || !dice.chance(0.5)
+                                ? it
+                                : perhapsAtRole(it))
                 .ifPresent(fault ->
                         faults.add(
                                 new PlannedFault(
-                                        trigger.on(host, delay),
-                                        Optional.of(new Constant(length() * NANOS)),
+                                        aim.trigger().on(aim.host(), delay),
+                                        Optional.of(new Constant(length * NANOS)),
                                         Optional.empty(),
-                                        Optional.of(span(from, chaos)),
+                                        Optional.of(span(aim.from(), chaos)),
                                         Optional.of(times),
                                         fault)));
     }
@@ -290,12 +311,16 @@ final class PlanBuilder {
                 && dice.chance(trigger.source().isOfFiles() ? 0.6 : 0.2);
     }
 
-    /// The host of the trigger, another one, or occasionally all.
-    private List<NodeId> victims(NodeId host) {
+    /// The host of the trigger, another one that is likely to be up, or occasionally all.
+    private List<NodeId> victims(Optional<NodeId> host, long from) {
         var targets = sampler.targets();
-        var others = targets.stream().filter(it -> !it.equals(host)).toList();
-        if (others.isEmpty() || others.size() < targets.size() && dice.chance(0.5)) {
-            return List.of(host);
+        var own = host.filter(targets::contains);
+        var others =
+                targets.stream()
+                        .filter(it -> !own.equals(Optional.of(it)) && !strikes.isDown(it, from))
+                        .toList();
+        if (others.isEmpty() || own.isPresent() && dice.chance(0.5)) {
+            return own.map(List::of).orElse(targets);
         }
         return dice.chance(0.12) ? targets : List.of(dice.any(others));
     }

@@ -84,8 +84,8 @@ public record Trigger(Source source, String detail) {
         return Optional.of(new Trigger(source, Integer.toString(port)));
     }
 
-    /// The schedule of a fault that follows this event on a host.
-    After on(String host, Distribution delay) {
+    /// The schedule of a fault that follows this event on a host, or else on any.
+    After on(Optional<String> host, Distribution delay) {
         var values = new LinkedHashMap<String, Object>();
         values.put(
                 source.field,
@@ -93,13 +93,8 @@ public record Trigger(Source source, String detail) {
                         ? Integer.valueOf(detail)
                         : Sought.in("/" + detail + "/").orElseThrow());
         boolean namesHost = SystemCallObserved.class.isAssignableFrom(source.kind);
-        if (namesHost) {
-            values.put("node", new NodeId(host));
-        }
-        return new After(
-                new Pattern<>(source.kind, values),
-                Optional.of(host).filter(_ -> !namesHost),
-                delay);
+        host.filter(_ -> namesHost).ifPresent(it -> values.put("node", new NodeId(it)));
+        return new After(new Pattern<>(source.kind, values), host.filter(_ -> !namesHost), delay);
     }
 
     /// The same in every JVM, unlike the hash code of an enum.

@@ -23,8 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 class GuideTest {
 
@@ -44,22 +48,30 @@ class GuideTest {
 
     private static final Duration MOMENT = Duration.ofSeconds(20);
 
+    private static final Trigger LINE = new Trigger(Trigger.Source.PRINTED, "costs \\$ \"a\"");
+    private static final Trigger FSYNC = new Trigger(Trigger.Source.FSYNC_STARTED, "^/log$");
+    private static final Trigger PORT = new Trigger(Trigger.Source.PORT_OPENED, "80");
+    private static final List<Moment> MOMENTS =
+            List.of(
+                    new Moment(LINE, "host2", MOMENT),
+                    new Moment(FSYNC, "host2", MOMENT),
+                    new Moment(PORT, "host4", MOMENT));
     private static final Feedback FEEDBACK =
-            new Feedback(
-                    new TreeSet<>(List.of(1)),
-                    List.of(
-                            new Moment(
-                                    new Trigger(Trigger.Source.PRINTED, "costs \\$ \"a\""),
-                                    "host2",
-                                    MOMENT),
-                            new Moment(
-                                    new Trigger(Trigger.Source.FSYNC_STARTED, "^/log$"),
-                                    "host2",
-                                    MOMENT),
-                            new Moment(
-                                    new Trigger(Trigger.Source.PORT_OPENED, "80"),
-                                    "host4",
-                                    MOMENT)));
+            feedback(Map.of("host2", host(-1, LINE, FSYNC), "host4", host(-1, PORT)));
+
+    private static Feedback feedback(Map<String, TriggerReach.Host> hosts) {
+        var all = new TreeSet<>(IntStream.rangeClosed(0, 8).boxed().toList());
+        var reach = new TriggerReach(all, 59_000, new TreeMap<>(hosts));
+        return new Feedback(new TreeSet<>(List.of(1)), MOMENTS, Optional.of(reach));
+    }
+
+    /// A host on which some triggers occur until the end of chaos.
+    private static TriggerReach.Host host(long lastStart, Trigger... triggers) {
+        return new TriggerReach.Host(
+                lastStart,
+                Stream.of(triggers).map(Trigger::fingerprint).toList(),
+                Stream.of(triggers).map(_ -> 59_000L).toList());
+    }
 
     private static Scenario parse(Map<String, String> settings) {
         return new ScenarioParser().parse(SYSTEM, settings);
@@ -120,6 +132,36 @@ class GuideTest {
                 .filteredOn(After.class::isInstance)
                 .extracting(it -> ((After) it).pattern().name())
                 .containsOnly("printed", "fsync-started", "port-opened");
+    }
+
+    @Test
+    void aTriggerOfTheStartUpIsAimedAtInPlansThatRestartItsHost() {
+        var guide = new Guide(parse(Map.of("swarm.kinds", "[kill, pause]")));
+        for (int i = 0; i < 10; i++) {
+            guide.learn(Optional.empty(), feedback(Map.of("host2", host(59_000, LINE, FSYNC))));
+            guide.learn(Optional.empty(), feedback(Map.of("host2", host(-1, FSYNC))));
+        }
+
+        var aimedAtTheLine =
+                LongStream.rangeClosed(1, 200)
+                        .mapToObj(seed -> guide.plan(seed).generated())
+                        .filter(plan -> plan.stream().anyMatch(GuideTest::waitsForTheLine))
+                        .collect(
+                                Collectors.partitioningBy(
+                                        GuideTest::restartsAHost, Collectors.counting()));
+
+        assertThat(aimedAtTheLine.get(true)).isGreaterThan(30);
+        assertThat(aimedAtTheLine.get(false)).as("long shots").isLessThan(8);
+    }
+
+    private static boolean waitsForTheLine(PlannedFault fault) {
+        return fault.schedule() instanceof After after && "printed".equals(after.pattern().name());
+    }
+
+    private static boolean restartsAHost(List<PlannedFault> plan) {
+        return plan.stream()
+                .filter(it -> it.earliest().compareTo(Duration.ofSeconds(59)) < 0)
+                .anyMatch(it -> it.fault() instanceof Kill && !(it.schedule() instanceof After));
     }
 
     @Test
