@@ -17,7 +17,7 @@ defects:
     report: https://github.com/apache/druid/pull/13715
   - name: zookeeper-4785
     scenario: ../../docs/examples/applications/zookeeper/batched-writes.yaml
-    control: { release: 3.9.2 }
+    control: { release: 3.9.6 }
     check: no-acknowledged-write-lost
     report: https://github.com/apache/zookeeper/pull/2111
   - name: zookeeper-first-snapshot
@@ -92,3 +92,34 @@ defects:
     control: { downAfter: "600000" }
     check: at-least-once
     report: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#consistency-under-partitions
+  - name: jedis-909
+    scenario: ../../docs/examples/applications/client-libraries/jedis.yaml
+    control: { release: 3.1.0 }
+    check: got the reply to
+    report: https://github.com/redis/jedis/issues/909
+  - name: kafka-7755
+    scenario: ../../docs/examples/applications/client-libraries/kafka-producer.yaml
+    control: { release: 2.1.1 }
+    report: https://issues.apache.org/jira/browse/KAFKA-7755
+  - name: lettuce-2082
+    scenario: ../../docs/examples/applications/client-libraries/lettuce.yaml
+    control: { reconnect: "true" }
+    report: https://github.com/redis/lettuce/issues/2082
+  - name: redisson-6757
+    scenario: ../../docs/examples/applications/client-libraries/redisson.yaml
+    control: { poll: "true" }
+    report: https://github.com/redisson/redisson/issues/6757
+  - name: spring-data-redis-2833
+    scenario: ../../docs/examples/applications/client-libraries/spring-data-redis.yaml
+    control: { cancelOnError: "false" }
+    report: https://github.com/spring-projects/spring-data-redis/issues/2833
+  - name: grpc-11227
+    scenario: ../../docs/examples/applications/client-libraries/grpc.yaml
+    control: { release: 1.66.0 }
+    check: Panic
+    report: https://github.com/grpc/grpc-java/issues/11227
+  - name: db-scheduler-365
+    scenario: ../../docs/examples/applications/client-libraries/db-scheduler.yaml
+    control: { release: 16.7.1 }
+    check: overlaps another
+    report: https://github.com/kagkarlsson/db-scheduler/issues/365

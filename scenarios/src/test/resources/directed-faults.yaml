@@ -102,3 +102,48 @@ plans:
     seed: 1
     faults: |
       - { during: 8s..18s, network-split: { groups: [[redis1, client], [redis2, redis3]] } }
+
+  # A reply arrives after its command has timed out.
+  jedis-909:
+    seed: 1
+    faults: |
+      - { during: 2s..5s, pause: { nodes: [redis] } }
+
+  # The producer keeps the address that it resolved first.
+  kafka-7755:
+    seed: 1
+    faults: |
+      - { during: 4s..6s, address-change: { nodes: [kafka] } }
+
+  # Nobody resets the old connection, so Lettuce keeps it until TCP gives up.
+  lettuce-2082:
+    seed: 1
+    faults: |
+      - { during: 4s..6s, address-change: { nodes: [redis] } }
+
+  # The connection of a blocked command dies silently, and has no timeout.
+  redisson-6757:
+    seed: 1
+    faults: |
+      - { during: 4s..8s, crash: { nodes: [redis] } }
+
+  # One failed read cancels the subscription.
+  spring-data-redis-2833:
+    seed: 1
+    faults: |
+      - { during: 4s..14s, kill: { nodes: [redis] } }
+
+  # The name is resolved again after the DNS cache has expired, and that lookup fails slowly.
+  grpc-11227:
+    seed: 1
+    faults: |
+      - { during: 35s..48s, dns-failure: { nodes: [client] } }
+      - { during: 35s..48s, dns-delay: { nodes: [client], extra: 3s } }
+      - { during: 36s..37s, connection-reset: { nodes: [client] } }
+
+  # A scheduler that shuts down stops its heartbeats before its task has ended.
+  db-scheduler-365:
+    seed: 1
+    faults: |
+      - { after: { printed: { line: /begins/ }, by: app1 }, for: 20s, graceful-stop: { nodes: [app1] } }
+      - { after: { printed: { line: /begins/ }, by: app2 }, within: 30s..60s, for: 20s, graceful-stop: { nodes: [app2] } }
