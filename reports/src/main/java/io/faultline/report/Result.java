@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Trace;
+import io.faultline.model.Changed;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.Location;
 import io.faultline.model.cluster.Parting;
@@ -19,6 +20,8 @@ import io.faultline.report.metric.Samples;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.HangDumps;
 import io.faultline.report.program.LogDifference;
+import io.faultline.report.program.LogProfile;
+import io.faultline.report.program.PassingRuns;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -60,6 +63,7 @@ import java.util.stream.Stream;
 /// @param diskLosses what each power failure discarded from the disk of a program
 /// @param dumps the thread dumps of programs that may hang
 /// @param clientHistory the calls of its clients
+/// @param passingRuns those of its search, if any, by which its log lines are ranked
 public record Result(
         String scenario,
         long seed,
@@ -81,7 +85,8 @@ public record Result(
         Optional<Roles> roles,
         List<DiskLoss> diskLosses,
         HangDumps dumps,
-        ClientHistory clientHistory) {
+        ClientHistory clientHistory,
+        PassingRuns passingRuns) {
 
     /// A result that does not say what its faults cost.
     public Result(
@@ -122,7 +127,8 @@ public record Result(
                 Optional.empty(),
                 List.of(),
                 HangDumps.NONE,
-                ClientHistory.of(trace));
+                ClientHistory.of(trace),
+                new PassingRuns());
     }
 
     public Result {
@@ -152,7 +158,8 @@ public record Result(
                                 partings,
                                 roles,
                                 diskLosses,
-                                dumps))
+                                dumps,
+                                passingRuns))
                 : Optional.empty();
     }
 
@@ -160,6 +167,16 @@ public record Result(
     /// model.
     public List<Evidence> evidence() {
         return programs().map(run -> run.evidence(verdict)).orElse(List.of());
+    }
+
+    /// The same result, whose evidence uses the passing runs of a search.
+    public Result comparedWith(PassingRuns passing) {
+        return Changed.in(this, "passingRuns", passing);
+    }
+
+    /// What a search keeps of the log; empty for a model.
+    public Optional<LogProfile> logProfile() {
+        return programs().map(run -> run.logProfile(verdict));
     }
 
     /// The log lines that are missing from the same run without a fault; empty for a model.

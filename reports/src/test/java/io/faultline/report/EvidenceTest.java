@@ -203,13 +203,13 @@ class EvidenceTest {
     void anErrorIsKeptAmongManyWarningsThatAreCloserToTheFailure() {
         var trace = new ProgramTrace("a").print(1, "a", "ERROR digest mismatch");
         for (char c = 'a'; c <= 'z'; c++) {
-            trace.print(c, "a", "WARN about " + c);
+            trace.print(c, "a", "WARN about x" + c);
         }
         var warnings = evidence(trace.print(200, "a", "bad").violates("no printed")).warnings();
 
         assertThat(texts(warnings))
                 .startsWith("a ERROR digest mismatch")
-                .endsWith("a WARN about z");
+                .endsWith("a WARN about xz");
         assertThat(warnings.omitted()).isEqualTo(12);
     }
 
@@ -217,7 +217,7 @@ class EvidenceTest {
     void aRareWarningOfTheFailingHostIsKeptAmongThoseOfOtherHosts() {
         var trace = new ProgramTrace("db", "peer").print(1, "db", "WARN truncating the log");
         for (char c = 'a'; c <= 'z'; c++) {
-            trace.print(c, "peer", "WARN about " + c);
+            trace.print(c, "peer", "WARN about x" + c);
         }
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");

@@ -18,6 +18,7 @@ import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Durability;
 import io.faultline.report.invariant.history.Linearizability;
 import io.faultline.report.program.HangDumps;
+import io.faultline.report.program.PassingRuns;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
@@ -170,7 +171,8 @@ final class ProgramTrace {
                 roles,
                 losses,
                 dumps,
-                ClientHistory.of(entries.trace()));
+                ClientHistory.of(entries.trace()),
+                new PassingRuns());
     }
 
     Path report(Path directory) throws IOException {

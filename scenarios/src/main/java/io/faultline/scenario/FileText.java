@@ -12,6 +12,8 @@ import io.faultline.scenario.program.ProgramPaths;
 import io.faultline.scenario.program.SourceFile;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -32,6 +34,18 @@ public final class FileText {
     /// What the text of a file in a folder means elsewhere.
     public static String outOf(Path folder, String scenario) {
         return changed(scenario, places -> ClassPath.inFull(places, folder));
+    }
+
+    /// The paths and class paths that the programs of a scenario name.
+    public static List<String> paths(String scenario) {
+        var paths = new ArrayList<String>();
+        changed(
+                scenario,
+                path -> {
+                    paths.add(path);
+                    return path;
+                });
+        return paths;
     }
 
     private static String changed(String scenario, UnaryOperator<String> places) {

@@ -8,6 +8,7 @@ import io.faultline.report.TextSummary;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.History;
+import io.faultline.report.program.PassingRuns;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
@@ -219,7 +220,8 @@ public record Run(Result result, SimulationOutput remains) {
                         scenario.roles(),
                         remains.diskLosses(),
                         remains.dumps(),
-                        clients);
+                        clients,
+                        new PassingRuns());
         return new Run(result, remains);
     }
 

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 /// @param time when it failed; the end of the run if no single event shows the failure
 /// @param focus the likely time of the cause; long lists keep the items closest to it
 /// @param witness the log line or event that failed the check, unless operations show the failure
+/// @param suspects the log records that most likely show the cause, in order of rank
+/// @param passingRuns the number of passing runs by which they are ranked
 /// @param operations the client operations that contradict each other, or that wrote a value
 /// @param concurrentFaults the faults that were closest to these operations
 /// @param values the lost, duplicated or stale values
@@ -39,6 +41,8 @@ public record Evidence(
         SimTime time,
         SimTime focus,
         Optional<Line> witness,
+        Optional<Lines> suspects,
+        Optional<Integer> passingRuns,
         List<Operation> operations,
         List<Fault> concurrentFaults,
         List<String> values,
@@ -87,6 +91,15 @@ public record Evidence(
 
     /// A titled list of lines.
     record Section(String title, Lines content) {}
+
+    /// The suspects, which precede the operations.
+    Optional<Section> ranking() {
+        var title =
+                passingRuns.isPresent()
+                        ? "Suspicious log lines, best first [passing runs that have them too]"
+                        : "Suspicious log lines, best first";
+        return suspects.map(it -> new Section(title, it));
+    }
 
     /// The words to highlight.
     List<String> keywords() {

@@ -56,6 +56,7 @@ public final class EvidenceHtml {
                 .ifPresentOrElse(
                         line -> lines("quote", List.of(line)),
                         () -> html.element("p", Html.capital(evidence.finding()) + "."));
+        evidence.ranking().ifPresent(it -> section(it.title(), it.content()));
         if (!evidence.operations().isEmpty()) {
             html.raw("<h3>Operations <small>bars show order, not duration</small></h3>\n");
             new OperationDiagram(evidence).write(html);

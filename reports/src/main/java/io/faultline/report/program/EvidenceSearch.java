@@ -14,6 +14,8 @@ import io.faultline.report.program.Evidence.Fault;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.Evidence.Operation;
+import io.faultline.report.program.LogRecords.LogRecord;
+import io.faultline.report.program.SuspectSearch.Period;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,6 +45,11 @@ final class EvidenceSearch {
     private static final int CONCURRENT_FAULTS = 3;
     private static final int FAULTS = 12;
     private static final int ROLES = 8;
+
+    /// The weights of the log lines of hosts that a failure does not implicate.
+    private static final double BYSTANDER = 0.5;
+
+    private static final double EXONERATED = 0.25;
 
     private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.of("programs-up");
 
@@ -62,6 +70,9 @@ final class EvidenceSearch {
     private final MentioningLines mentioned;
     private final Warnings warnings;
     private final Threads threads;
+    private final List<ClientCall> missing;
+    private final Replicas replicas;
+    private final SuspectSearch suspects;
     private Optional<Line> quoted = Optional.empty();
 
     private EvidenceSearch(ProgramRun run, Judgement check) {
@@ -84,9 +95,35 @@ final class EvidenceSearch {
         mentioned = new MentioningLines(mentions, focus, detection());
         warnings = new Warnings(firstFault(), time, focus, accused);
         threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
+        missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
+        replicas = Replicas.of(missing, run);
+        var operation = calls.isEmpty() ? firstFault() : run.time(calls.getFirst().begin());
+        suspects = new SuspectSearch(new Period(firstFault(), operation, time), hostWeights());
     }
 
-    static List<Evidence> in(ProgramRun run, Verdict verdict) {
+    /// Clients mostly log symptoms, and a server that has all missing writes did not lose them.
+    private ToDoubleFunction<String> hostWeights() {
+        var clients = run.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
+        boolean areServersAccused = !clients.containsAll(accused);
+        return host -> {
+            if (clients.contains(host)) {
+                return EXONERATED;
+            }
+            if (!areServersAccused || accused.contains(host)) {
+                return 1;
+            }
+            return missing.isEmpty() ? BYSTANDER : replicas.diverged() ? EXONERATED : 1;
+        };
+    }
+
+    /// The suspects for the earliest violation.
+    static List<SuspectLine> suspects(ProgramRun run, Verdict verdict) {
+        return searches(run, verdict, 1).stream()
+                .flatMap(it -> it.suspects.suspects(true).stream())
+                .toList();
+    }
+
+    private static List<EvidenceSearch> searches(ProgramRun run, Verdict verdict, int limit) {
         var searches =
                 verdict.judgements().stream()
                         .filter(EvidenceSearch::hasEvidence)
@@ -95,15 +132,21 @@ final class EvidenceSearch {
                                                 (Judgement it) -> it.answer() != Answer.VIOLATED)
                                         .thenComparingInt(
                                                 it -> it.witness().orElse(Integer.MAX_VALUE)))
-                        .limit(CHECKS)
+                        .limit(limit)
                         .map(check -> new EvidenceSearch(run, check))
                         .toList();
         if (!searches.isEmpty()) {
-            MergedLog.read(run, line -> searches.forEach(search -> search.read(line)));
+            var records = new LogRecords(record -> searches.forEach(it -> it.read(record)));
+            MergedLog.read(run, records.andThen(line -> searches.forEach(it -> it.read(line))));
+            records.flush();
         }
+        return searches;
+    }
+
+    static List<Evidence> in(ProgramRun run, Verdict verdict) {
         var evidence = new ArrayList<Evidence>();
         var dumped = new HashSet<SimTime>();
-        for (var search : searches) {
+        for (var search : searches(run, verdict, CHECKS)) {
             evidence.add(search.evidence(search.dump.filter(it -> dumped.add(it.time()))));
         }
         return List.copyOf(evidence);
@@ -133,6 +176,12 @@ final class EvidenceSearch {
         return dumps.atEnd().filter(_ -> check.concern() != Concern.THRESHOLD);
     }
 
+    private void read(LogRecord record) {
+        if (!isWitness(record.message().entry())) {
+            suspects.read(record);
+        }
+    }
+
     private void read(LogLine line) {
         if (anomaly.isEmpty() && isWitness(line.entry())) {
             quoted = Optional.of(line.excerpt(0));
@@ -144,8 +193,6 @@ final class EvidenceSearch {
     }
 
     private Evidence evidence(Optional<HostStacks> shownDump) {
-        var missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
-        var replicas = Replicas.of(missing, run);
         // If another server has the writes, no crash of a third one explains their absence here.
 
         Predicate<String> suspect =
@@ -161,6 +208,8 @@ final class EvidenceSearch {
                 time,
                 focus,
                 quoted,
+                Optional.of(suspects.lines(run.passing())).filter(it -> !it.lines().isEmpty()),
+                Optional.of(run.passing().runs()).filter(it -> it > 0),
                 calls.stream().map(this::operation).toList(),
                 concurrentFaults(),
                 mentions.values().stream().map(Excerpts::line).toList(),

@@ -29,6 +29,11 @@ public final class EvidenceText {
                                         new Lines(List.of(line), 0),
                                         evidence.focus(),
                                         limit)));
+        evidence.ranking()
+                .ifPresent(it -> {
+                    var best = it.content().lines().stream().limit(limit).toList();
+                    text.addAll(section(it.title(), new Lines(best, 0), evidence.focus(), limit));
+                });
         if (!evidence.operations().isEmpty()) {
             text.addAll(List.of("", "Operations"));
             text.addAll(new OperationDiagram(evidence).text());

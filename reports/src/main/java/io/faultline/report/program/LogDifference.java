@@ -7,9 +7,7 @@ import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.LogLine.Source;
 
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /// The log lines that a run has with a fault, but not without it. Lines count as the same if they
 /// have the same [LogTemplate], whichever host prints them.
@@ -19,9 +17,6 @@ import java.util.Map;
 public record LogDifference(String fault, Lines lines) {
 
     private static final int SHOWN = 50;
-    private static final int DISTINCT = 10_000;
-
-    private record Group(Line first, boolean isProblem, int count) {}
 
     /// Compares a run with the same run without a fault that began in it.
     ///
@@ -29,42 +24,27 @@ public record LogDifference(String fault, Lines lines) {
     public static LogDifference of(int fault, ProgramRun with, ProgramRun without) {
         var first =
                 with.faults().stream().filter(it -> it.number() == fault).findFirst().orElseThrow();
-        var groups = templates(with, first.entry());
-        MergedLog.read(
-                without,
-                line -> {
-                    if (!groups.isEmpty() && counts(line)) {
-                        groups.remove(LogTemplate.of(line.text()));
-                    }
-                });
+        var only = digest(with, first.entry()).without(digest(without, -1));
         var shown =
-                groups.values().stream()
-                        .sorted(Comparator.comparing(group -> !group.isProblem()))
+                only.stream()
+                        .sorted(Comparator.comparing(it -> !it.level().isProblem()))
                         .limit(SHOWN)
-                        .map(group -> group.first().withSimilar(group.count() - 1))
+                        .map(LogDigest.Entry::summary)
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
-        return new LogDifference(first.toString(), new Lines(shown, groups.size() - shown.size()));
+        return new LogDifference(first.toString(), new Lines(shown, only.size() - shown.size()));
     }
 
-    private static Map<String, Group> templates(ProgramRun run, int after) {
-        var groups = new LinkedHashMap<String, Group>();
+    private static LogDigest digest(ProgramRun run, int after) {
+        var digest = new LogDigest();
         MergedLog.read(
                 run,
                 line -> {
                     if (line.entry() > after && counts(line)) {
-                        var template = LogTemplate.of(line.text());
-                        var group = groups.get(template);
-                        if (group != null) {
-                            groups.put(
-                                    template,
-                                    new Group(group.first, group.isProblem, group.count + 1));
-                        } else if (groups.size() < DISTINCT) {
-                            groups.put(template, new Group(line.excerpt(0), line.isProblem(), 1));
-                        }
+                        digest.add(line);
                     }
                 });
-        return groups;
+        return digest;
     }
 
     /// Stack frames add nothing to their exception, and most events only restate the fault.

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The severity of a log line. Programs use any log format, so it is inferred from the text.
-enum LogLevel {
+public enum LogLevel {
     DEBUG("TRACE", "DEBUG", "FINEST", "FINER", "FINE"),
     INFO("INFO", "CONFIG"),
     WARN("WARN", "WARNING"),
-    ERROR("ERROR", "SEVERE", "FATAL");
+    ERROR("ERROR", "SEVERE", "FATAL", "CRITICAL", "PANIC");
 
     /// The level is expected within this many characters.
     private static final int HEAD = 160;
@@ -24,6 +24,8 @@ enum LogLevel {
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private static final Pattern FIELD = Pattern.compile("level\"?[=:] ?\"?([a-z]+)");
+    private static final Pattern ABBREVIATION =
+            Pattern.compile("\\d[^|#*]{0,30}?\\d:\\d\\d:\\d\\d\\.\\d+ ([DWEC] \\||[#.]) ");
     private static final Pattern EXCEPTION =
             Pattern.compile("[a-z]\\.[A-Z][\\w$]*(?:Exception|Error)\\b|^Exception in thread");
 
@@ -33,12 +35,28 @@ enum LogLevel {
         this.names = List.of(names);
     }
 
-    /// The first level that a line names. A line that names only an exception is a warning.
-    static Optional<LogLevel> of(String line) {
-        var head = Excerpts.line(line.substring(0, Math.min(line.length(), HEAD)));
-        return named(head)
-                .or(() -> field(head))
-                .or(() -> Optional.of(WARN).filter(_ -> namesException(head)));
+    /// The first level that a line names.
+    static Optional<LogLevel> namedIn(String line) {
+        var head = head(line);
+        return named(head).or(() -> field(head)).or(() -> abbreviated(head));
+    }
+
+    private static String head(String line) {
+        return Excerpts.line(line.substring(0, Math.min(line.length(), HEAD)));
+    }
+
+    /// The single characters of etcd 3.4 and of Redis, which follow the timestamp.
+    private static Optional<LogLevel> abbreviated(String head) {
+        var abbreviation = ABBREVIATION.matcher(head);
+        if (!abbreviation.lookingAt()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                switch (abbreviation.group(1)) {
+                    case "D |", "." -> DEBUG;
+                    case "W |", "#" -> WARN;
+                    default -> ERROR;
+                });
     }
 
     private static Optional<LogLevel> named(String head) {
@@ -69,12 +87,14 @@ enum LogLevel {
         return field.find() ? named(field.group(1).toUpperCase(Locale.ROOT)) : Optional.empty();
     }
 
-    private static boolean namesException(String head) {
+    static boolean namesException(String line) {
+        var head = head(line);
         return (head.contains("Exception") || head.contains("Error"))
                 && EXCEPTION.matcher(head).find();
     }
 
-    boolean isProblem() {
+    /// Whether it is a warning or an error.
+    public boolean isProblem() {
         return this == WARN || this == ERROR;
     }
 }

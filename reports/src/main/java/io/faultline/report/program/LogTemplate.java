@@ -21,6 +21,9 @@ final class LogTemplate {
 
     private static final int OUTCOME_DIGITS = 3;
 
+    /// A hexadecimal number of this length often has no decimal digit.
+    private static final int SHORT_HEX = 2;
+
     private LogTemplate() {}
 
     static String of(String line) {
@@ -54,6 +57,8 @@ final class LogTemplate {
                         && OUTCOMES.contains(previous.toLowerCase(Locale.ROOT));
             }
         }
-        return !DATES.contains(word);
+        return !DATES.contains(word)
+                && !(word.length() <= SHORT_HEX
+                        && word.chars().allMatch(c -> c >= 'a' && c <= 'f'));
     }
 }

@@ -32,6 +32,7 @@ import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.course.Strike;
+import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Assertion;
@@ -49,7 +50,7 @@ final class MergedLog {
     static final String RESTARTED = "restarted";
 
     private final ProgramRun run;
-    private final Map<String, LogLevel> levels = new HashMap<>(); // of each host's last line
+    private final LogClassifier classifier = new LogClassifier();
     private final Map<Strike, InjectedFault> faults = new HashMap<>(); // looked up, never iterated
 
     private MergedLog(ProgramRun run) {
@@ -112,21 +113,13 @@ final class MergedLog {
         // A colour code would otherwise be part of the next word, and hide a value.
         var line = raw.indexOf('\u001b') < 0 ? raw : Printable.of(raw);
         var host = entry.actor();
-        boolean continues =
-                line.startsWith("\t")
-                        || line.startsWith("Caused by: ")
-                        || line.startsWith(" ") && line.stripLeading().startsWith("at ");
-        var level =
-                continues
-                        ? levels.getOrDefault(host, LogLevel.INFO)
-                        : LogLevel.of(line).orElse(LogLevel.INFO);
-        levels.put(host, level);
+        var classified = classifier.classify(entry.time(), host, line);
         return new LogLine(
                 entry.index(),
                 entry.time(),
                 host,
-                level,
-                continues ? Source.CONTINUATION : Source.OUTPUT,
+                classified.level(),
+                classified.part() == Part.MESSAGE ? Source.OUTPUT : Source.CONTINUATION,
                 Assertion.in(line).map(Object::toString).orElse(line));
     }
 

@@ -32,6 +32,7 @@ public final class ProgramRun {
     private final SortedSet<String> hosts = new TreeSet<>();
     private final List<InjectedFault> faults;
     private final ClientHistory history;
+    private final PassingRuns passing;
 
     /// @param cuts how the network was cut
     public ProgramRun(
@@ -41,7 +42,9 @@ public final class ProgramRun {
             List<Parting> cuts,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
-            HangDumps dumps) {
+            HangDumps dumps,
+            PassingRuns passing) {
+        this.passing = passing;
         this.trace = trace;
         this.history = history;
         this.end = end;
@@ -76,6 +79,15 @@ public final class ProgramRun {
     /// What the faults cost its clients; empty without faults or calls.
     public Optional<ImpactTable> impact() {
         return ClientImpact.of(this);
+    }
+
+    /// What a search keeps of its log.
+    public LogProfile logProfile(Verdict verdict) {
+        return LogProfile.of(this, verdict);
+    }
+
+    PassingRuns passing() {
+        return passing;
     }
 
     Trace trace() {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// The records of a campaign on disk, one on each line in the order in which they came, so that a
@@ -101,6 +102,18 @@ public final class RunLog implements AutoCloseable {
                     .findFirst()
                     .map(line -> line.getBytes(StandardCharsets.ISO_8859_1))
                     .map(line -> record(file, new String(line, StandardCharsets.UTF_8)));
+        }
+    }
+
+    /// Reads the complete records of a log that another process may be writing.
+    public static void forEach(Path file, Consumer<RunRecord> reader) throws IOException {
+        try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+            lines.filter(line -> key(line).isPresent())
+                    .map(line ->
+                            new String(
+                                    line.getBytes(StandardCharsets.ISO_8859_1),
+                                    StandardCharsets.UTF_8))
+                    .forEach(line -> reader.accept(record(file, line)));
         }
     }
 

@@ -12,6 +12,7 @@ import io.faultline.report.metric.Most;
 import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
+import io.faultline.report.program.LogProfile;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -59,6 +60,7 @@ import java.util.zip.InflaterInputStream;
 /// @param assertions which assertions that are left to a search it satisfied
 /// @param impact what its faults cost; empty without shards, and in runs of earlier releases
 /// @param guidance present in a guided search
+/// @param log present for the passing runs and the violations in a search of programs
 public record RunRecord(
         int cell,
         long seed,
@@ -77,7 +79,8 @@ public record RunRecord(
         boolean twice,
         SearchAssertions assertions,
         Optional<Impact> impact,
-        Optional<Guidance> guidance) {
+        Optional<Guidance> guidance,
+        Optional<LogProfile> log) {
 
     /// Goes up when a reader of a record could break.
     public static final int SCHEMA_VERSION = 1;
@@ -138,7 +141,8 @@ public record RunRecord(
                 task.twice(),
                 SearchAssertions.NONE,
                 result.impact(),
-                guidance(task));
+                guidance(task),
+                Optional.empty());
     }
 
     /// What is kept of a run of which nothing is left, since it could not be prepared or judged.
@@ -194,7 +198,8 @@ public record RunRecord(
                 task.twice(),
                 SearchAssertions.NONE,
                 Optional.empty(),
-                guidance(task));
+                guidance(task),
+                Optional.empty());
     }
 
     private static Optional<Guidance> guidance(Task task) {
@@ -262,6 +267,11 @@ public record RunRecord(
         return exitCode == NOT_REPEATABLE || exitCode == BROKEN_DOWN;
     }
 
+    /// Whether it ran to a verdict that is neither clean nor inconclusive.
+    public boolean isViolation() {
+        return isFailure() && !isFault() && !isProvisional();
+    }
+
     /// Whether it is neither clean nor inconclusive.
     boolean isFailure() {
         return exitCode != Verdict.ALL_HELD && exitCode != Verdict.INCONCLUSIVE;
@@ -304,7 +314,8 @@ public record RunRecord(
             boolean twice,
             Optional<SortedMap<String, Long>> assertions,
             Optional<Impact> impact,
-            Optional<Guidance> guidance) {}
+            Optional<Guidance> guidance,
+            Optional<LogProfile> log) {}
 
     /// The record as a line of JSON, without the end of the line.
     public String toJson() {
@@ -332,7 +343,8 @@ public record RunRecord(
                         twice,
                         Optional.of(assertions.runs()).filter(it -> !it.isEmpty()),
                         impact,
-                        guidance));
+                        guidance,
+                        log));
     }
 
     private static Object written(Measurement measurement) {
@@ -398,7 +410,8 @@ public record RunRecord(
                 line.twice,
                 line.assertions.map(SearchAssertions::new).orElse(SearchAssertions.NONE),
                 line.impact,
-                line.guidance);
+                line.guidance,
+                line.log);
     }
 
     private static Measurement measurement(Object value) {

@@ -167,8 +167,13 @@ public final class Worker {
         }
         var programs = PreparedPrograms.of(scenario.programs().get().code());
         var assertions = SearchAssertions.of(programs.assertions().coverage(run.result().trace()));
-        var record =
-                Changed.in(RunRecord.of(task, assertions.defer(run)), "assertions", assertions);
+        var judged = assertions.defer(run);
+        var plain = RunRecord.of(task, judged);
+        var log =
+                plain.signature().isClean() || plain.isViolation()
+                        ? judged.result().logProfile()
+                        : Optional.empty();
+        var record = Changed.in(plain, "assertions", assertions, "log", log);
         var trace = run.result().trace();
         return task.guided().isEmpty() || record.isProvisional()
                 ? record

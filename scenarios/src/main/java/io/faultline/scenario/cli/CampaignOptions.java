@@ -44,6 +44,7 @@ final class CampaignOptions {
     private CommandSpec spec;
 
     private SameBuild build;
+    private volatile Ticker current;
 
     /// Writes what came of a campaign.
     @FunctionalInterface
@@ -129,6 +130,7 @@ final class CampaignOptions {
             throws IOException {
         var err = spec.commandLine().getErr();
         try (var ticker = new Ticker(err, progress.gauge(), howFar, campaign::interrupt)) {
+            current = ticker;
             Optional<LostEngine> lost;
             try (var _ =
                     new UnfinishedPage(
@@ -154,6 +156,11 @@ final class CampaignOptions {
             int code = written.end().exitCode();
             return isOneBuild || code != Exit.OK ? code : Exit.NOTHING;
         }
+    }
+
+    /// Prints something while the campaign runs, without disturbing the progress bar.
+    void aside(Ticker.Saying saying) throws IOException {
+        current.aside(saying);
     }
 
     /// Makes the runs, as long as there is an engine that makes them.

@@ -156,7 +156,9 @@ final class ExplainCommand implements Callable<Integer> {
             return Exit.NOTHING;
         }
         var evidence =
-                analyses ? Optional.<ProgramExplanation>empty() : ProgramExplanation.of(result);
+                analyses
+                        ? Optional.<ProgramExplanation>empty()
+                        : ProgramExplanation.of(result.comparedWith(source.passingRuns()));
         if (evidence.isPresent()) {
             return explain(meant, evidence.get());
         }

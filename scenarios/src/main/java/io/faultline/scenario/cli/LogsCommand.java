@@ -1,11 +1,17 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.report.program.LogClassifier;
+import io.faultline.report.program.LogClassifier.Classification;
+import io.faultline.report.program.LogClassifier.Part;
+import io.faultline.report.program.LogLevel;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.execution.Inspection;
 import io.faultline.scenario.format.Names;
+import io.faultline.scenario.log.FoldedLog;
 import io.faultline.scenario.log.HostLine;
+import io.faultline.scenario.log.HostLine.Origin;
 import io.faultline.scenario.log.HostLines;
 import io.faultline.scenario.log.RecordedLog;
 
@@ -71,7 +77,21 @@ final class LogsCommand implements Callable<Integer> {
                             + " Begin it with (?i) to ignore case.")
     private String grep;
 
+    @Option(
+            names = "--level",
+            paramLabel = "debug|info|warn|error",
+            description =
+                    "Prints only output of this level or above, with its stack traces, and the"
+                            + " faults and restarts. The level is inferred from each line's text.")
+    private LogLevel level = LogLevel.DEBUG;
+
+    @Option(names = "--fold", description = "Prints only the first frame of each stack trace.")
+    private boolean fold;
+
     @Spec private CommandSpec spec;
+
+    private final LogClassifier classifier = new LogClassifier();
+    private final FoldedLog folded = new FoldedLog(this::print);
 
     private final SortedSet<String> hosts = new TreeSet<>();
 
@@ -96,6 +116,7 @@ final class LogsCommand implements Callable<Integer> {
                 return code;
             }
         }
+        folded.flush();
         if (hosts.isEmpty()) {
             throw noPrograms();
         }
@@ -144,6 +165,7 @@ final class LogsCommand implements Callable<Integer> {
             return Exit.NOT_REPEATABLE;
         }
         HostLines.read(run.result().trace(), this::read);
+        folded.flush();
         var end = run.result().outcome().clock();
         if (end.isBefore(meant.scenario().asRun(run.result().trace()).phases().end())) {
             spec.commandLine().getOut().flush();
@@ -158,13 +180,29 @@ final class LogsCommand implements Callable<Integer> {
         if (line.start() > 0) {
             hosts.add(line.host());
         }
-        if (matches(line)) {
-            pending.add(line);
+        var kind =
+                line.origin() == Origin.EVENT
+                        ? new Classification(level, Part.MESSAGE)
+                        : classifier.classify(line.time(), line.host(), line.text());
+        if (kind.level().compareTo(level) >= 0 && matches(line)) {
             hasMatch = true;
+            folded.add(line, fold ? kind.part() : Part.MESSAGE);
         }
-        if (host == null ? !hosts.isEmpty() : hosts.contains(host)) {
+        if (hasLog()) {
             pending.forEach(spec.commandLine().getOut()::println);
             pending.clear();
+        }
+    }
+
+    private boolean hasLog() {
+        return host == null ? !hosts.isEmpty() : hosts.contains(host);
+    }
+
+    private void print(HostLine line) {
+        if (pending.isEmpty() && hasLog()) {
+            spec.commandLine().getOut().println(line);
+        } else {
+            pending.add(line);
         }
     }
 

@@ -1,21 +1,17 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.JUnitXml;
-import io.faultline.report.Report;
 import io.faultline.report.TextSummary;
-import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.FolderLock;
-import io.faultline.scenario.log.HostLogs;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.RunResults;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,12 +20,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -144,25 +137,8 @@ final class RunCommand implements Callable<Integer> {
                         .orElseGet(() ->
                                 Results.folder(
                                         scenario.name(), result.fingerprint().substring(0, 12)));
-        Files.createDirectories(results);
-        Report.writeAll(
-                result,
-                results,
-                List.of(
-                        () -> HostLogs.write(result.trace(), run.remains().diskLosses(), results),
-                        () -> write(scenario, results)));
-        if (run.failure().isPresent()) {
-            var trace = new StringWriter();
-            run.failure().get().printStackTrace(new PrintWriter(trace));
-            WholeFile.write(results.resolve("error.txt"), trace.toString());
-        }
+        RunResults.write(scenario, run, results);
         return results;
-    }
-
-    private static Path write(Scenario scenario, Path results) throws IOException {
-        return WholeFile.write(
-                results.resolve("scenario.resolved.yaml"),
-                FileText.into(results, ScenarioWriter.write(scenario)));
     }
 
     /// How it went. That is printed before the results are written, which takes longer than many a

@@ -2,9 +2,12 @@ package io.faultline.scenario.cli;
 
 import io.faultline.model.Kind;
 import io.faultline.report.Result;
+import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.Swarm;
 import io.faultline.scenario.store.BuildManifest;
+import io.faultline.scenario.store.CampaignFolder;
 import io.faultline.scenario.store.Recorded;
 
 import picocli.CommandLine.Mixin;
@@ -91,6 +94,13 @@ final class RunSource {
                 .filter(directory -> Files.exists(directory.resolve("result.json")));
     }
 
+    /// The passing runs of the search that was named, or that contains what was named.
+    PassingRuns passingRuns() throws IOException {
+        return new File(source.name()).exists()
+                ? CampaignFolder.passingRunsAround(Path.of(source.name()))
+                : new PassingRuns();
+    }
+
     /// The arguments that name another file, with the same class path.
     String arguments(Path file) {
         return source.arguments(file);
@@ -123,7 +133,12 @@ final class RunSource {
                             .formatted(run.madeBy(), Version.text()));
         }
         source.startWith(run.settings());
-        var scenario = source.read(run.source(), Map.of()).withSeed(run.seed());
+        var stored = source.read(run.source(), Map.of());
+        var former = formerSwarm(run, stored);
+        former.ifPresent(source::startWith);
+        var scenario =
+                (former.isPresent() ? source.read(run.source(), Map.of()) : stored)
+                        .withSeed(run.seed());
         var changes = changes(run, scenario);
         changes.ifPresent(
                 it -> err.println("faultline: these results come from a different build: " + it));
@@ -132,6 +147,17 @@ final class RunSource {
                 Optional.of(run).filter(_ -> !source.isChanged()),
                 "./faultline run " + source.arguments(run.scenario().toString(), Map.of()),
                 changes.isPresent());
+    }
+
+    /// The setting with which a seed of an earlier release's search gets the faults that it had.
+    private static Optional<Map<String, String>> formerSwarm(Recorded run, Scenario scenario) {
+        return scenario.swarm()
+                .filter(_ -> scenario.programs().isPresent() && !run.madeBy().isAll(Version.text()))
+                .filter(swarm ->
+                        run.madeBy().precedeConnectionFaults() && swarm.hasDefaultKinds(scenario))
+                .map(swarm ->
+                        Stream.concat(swarm.without().stream(), Swarm.CONNECTION_KINDS.stream()))
+                .map(kinds -> Map.of("swarm.without", kinds.distinct().toList().toString()));
     }
 
     private static Optional<String> changes(Recorded run, Scenario scenario) {

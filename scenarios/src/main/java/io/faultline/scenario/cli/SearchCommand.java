@@ -5,6 +5,7 @@ import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.FileText;
+import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Baseline;
@@ -12,7 +13,9 @@ import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Engine;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.guidance.Guide;
 import io.faultline.scenario.program.OwnCode;
@@ -23,6 +26,7 @@ import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
 import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.FailureResults;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +42,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// `faultline search`: one scenario, many seeds.
 @Command(
@@ -147,6 +153,8 @@ final class SearchCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    private final Set<Signature> announced = ConcurrentHashMap.newKeySet();
+
     @Override
     public Integer call() throws IOException {
         if (shrinkBudget != null && !shrink) {
@@ -221,7 +229,17 @@ final class SearchCommand implements Callable<Integer> {
         long earlier = log.size(plan.seeds());
         long start = System.nanoTime();
         var version = folder.madeBy().toString();
-        var timelines = new FirstTimelines(folder.path(), Version.text());
+        var failures = new FailureResults(files, Version.text());
+        boolean hasPrograms = plan.scenario().programs().isPresent();
+        var timelines =
+                hasPrograms
+                        ? new FirstTimelines(
+                                folder.path(),
+                                (record, run, place) -> {
+                                    failures.write(record, run, place);
+                                    announce(record, run, place);
+                                })
+                        : new FirstTimelines(folder.path(), Version.text());
         here.showTo(timelines::look);
         var campaign = new Campaign(search, log, engine, plan.budget());
         return campaigns.run(
@@ -234,8 +252,28 @@ final class SearchCommand implements Callable<Integer> {
                     var found = new SearchReport(search, campaign.ending().orElseThrow(), version);
                     timelines.keep(found);
                     files.write(found);
+                    if (hasPrograms && !here.isInterrupted()) {
+                        failures.complete(found, search.passingRuns(), here, progress::hint);
+                    }
                     return write(found, here, folder);
                 });
+    }
+
+    /// Reports a new kind of failure at once; its rerun in a fresh JVM takes seconds.
+    private void announce(RunRecord record, Run run, Path place) throws IOException {
+        if (record.isViolation() && announced.add(record.signature())) {
+            var command =
+                    record.guidance().isPresent()
+                            ? "./faultline run " + source.arguments(place.resolve("scenario.yaml"))
+                            : run.result().replay();
+            campaigns.aside(() -> {
+                progress.hint(
+                        "seed %s: %s (not yet confirmed in a fresh JVM)"
+                                .formatted(record.seed(), record.signature()));
+                progress.hint("  report:    " + place.resolve("report.html"));
+                progress.hint("  reproduce: " + Launcher.in(Path.of(""), command));
+            });
+        }
     }
 
     private CampaignOptions.Written write(

@@ -11,6 +11,8 @@ import io.faultline.scenario.store.StoredRuns;
 import io.faultline.scenario.store.StoredRuns.Made;
 import io.faultline.scenario.store.StoredRuns.Row;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +47,7 @@ public final class Comparison {
     private final Set<Figure> shown;
     private final SequencedMap<ChangeCondition, Answer> conditions = new LinkedHashMap<>();
     private final boolean isDefault;
+    private Optional<LogComparison> logs = Optional.empty();
 
     /// What came of a comparison, the most important first.
     enum Outcome {
@@ -140,7 +144,25 @@ public final class Comparison {
                         .map(pairing::difference)
                         .filter(difference -> difference.pairs() > 0)
                         .toList();
-        return new Comparison(pairing, differences, asked, first.made() == Made.RUN);
+        var comparison = new Comparison(pairing, differences, asked, first.made() == Made.RUN);
+        if (first.made() == Made.RUN && !pairing.isIdentical() && hasPrograms(first)) {
+            try {
+                comparison.logs = LogComparison.of(before, after);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return comparison;
+    }
+
+    private static boolean hasPrograms(StoredRuns run) {
+        return run.cells().getFirst().settings().keySet().stream()
+                .anyMatch(path -> path.startsWith("programs."));
+    }
+
+    /// How the logs differ, for two runs of programs.
+    Optional<LogComparison> logs() {
+        return logs;
     }
 
     /// One figure of each metric. Of the gaps between successes, only the longest is an outage.

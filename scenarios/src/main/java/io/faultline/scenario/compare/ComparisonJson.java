@@ -41,27 +41,32 @@ final class ComparisonJson {
                                 new JsonObject()
                                         .with("condition", condition.text())
                                         .with("answer", answer)));
-        return new JsonObject()
-                .with("schemaVersion", SCHEMA_VERSION)
-                .with("version", version)
-                .with("outcome", comparison.outcome())
-                .with("exitCode", comparison.exitCode())
-                .with(
-                        "base",
-                        json(pairing.before()).with("impact", impact.json(Pairing.Pair::before)))
-                .with("new", json(pairing.after()).with("impact", impact.json(Pairing.Pair::after)))
-                .with("compared", compared)
-                .with("notes", comparison.leftOut())
-                .with("settings", comparison.settings().stream().map(ComparisonJson::json))
-                .with(
-                        "figures",
-                        comparison.differences().stream()
-                                .map(it -> json(it, comparison.isShown(it))))
-                .with("newFailures", json(comparison.newFailures()))
-                .with("vanishedFailures", json(comparison.vanishedFailures()))
-                .with("verdicts", verdicts)
-                .with("conditions", conditions)
-                .text();
+        var json =
+                new JsonObject()
+                        .with("schemaVersion", SCHEMA_VERSION)
+                        .with("version", version)
+                        .with("outcome", comparison.outcome())
+                        .with("exitCode", comparison.exitCode())
+                        .with(
+                                "base",
+                                json(pairing.before())
+                                        .with("impact", impact.json(Pairing.Pair::before)))
+                        .with(
+                                "new",
+                                json(pairing.after())
+                                        .with("impact", impact.json(Pairing.Pair::after)))
+                        .with("compared", compared)
+                        .with("notes", comparison.leftOut())
+                        .with("settings", comparison.settings().stream().map(ComparisonJson::json))
+                        .with(
+                                "figures",
+                                comparison.differences().stream()
+                                        .map(it -> json(it, comparison.isShown(it))))
+                        .with("newFailures", json(comparison.newFailures()))
+                        .with("vanishedFailures", json(comparison.vanishedFailures()))
+                        .with("verdicts", verdicts)
+                        .with("conditions", conditions);
+        return comparison.logs().map(it -> json.with("logs", it.json())).orElse(json).text();
     }
 
     private static JsonObject json(StoredRuns runs) {

@@ -80,6 +80,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
                     html.raw("\n");
                 });
         settings(html);
+        comparison.logs().ifPresent(logs -> logs.write(html));
         if (timelines.isPresent()) {
             fork(Fork.of(before.orElseThrow(), after.orElseThrow()), html);
             CampaignHtml.section("Aligned timelines", html);

@@ -40,6 +40,12 @@ record ComparisonText(Comparison comparison) {
         lines.add(row("compared", compared()));
         comparison.leftOut().forEach(remark -> lines.add(row("note", remark)));
         settings(lines);
+        comparison
+                .logs()
+                .ifPresent(logs -> {
+                    lines.add("");
+                    lines.addAll(logs.text());
+                });
         figures(lines);
         failures(lines, "new failure", comparison.newFailures());
         failures(lines, "disappeared", comparison.vanishedFailures());

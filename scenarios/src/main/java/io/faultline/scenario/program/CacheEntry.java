@@ -106,7 +106,7 @@ public record CacheEntry(Path directory) {
     }
 
     /// Deletes a directory, without following symbolic links.
-    static void delete(Path directory) throws IOException {
+    public static void delete(Path directory) throws IOException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             try (var all = Files.walk(directory)) {
                 for (var file : all.sorted(Comparator.reverseOrder()).toList()) {

@@ -59,8 +59,14 @@ public record ClassPath(List<Path> places) {
     /// Where something is that a file in a folder names.
     ///
     /// If the file was moved out of its project after [#seenFrom], the way to the project leads
-    /// elsewhere; then the working directory is taken for the project.
+    /// elsewhere; then the working directory is taken for the project, or else one of the
+    /// [InputCopies].
     static Path inFull(Path place, Path folder) {
+        var original = original(place, folder);
+        return InputCopies.replacing(original, place, folder).orElse(original);
+    }
+
+    private static Path original(Path place, Path folder) {
         var there = folder.resolve(place).toAbsolutePath().normalize();
         int up = 0;
         while (up < place.getNameCount() && place.getName(up).toString().equals(UP)) {
@@ -94,18 +100,18 @@ public record ClassPath(List<Path> places) {
     /// the place in full. A way that leads up leads over the folder of the project, so that what
     /// comes after that can be found [from there][#inFull].
     public static String seenFrom(Path folder, String text) {
+        return changed(text, place -> seenFrom(folder, place));
+    }
+
+    static Path seenFrom(Path folder, Path place) {
         var project = Path.of("").toAbsolutePath();
         var from = folder.toAbsolutePath().normalize();
-        return changed(
-                text,
-                place -> {
-                    if (!place.startsWith(project) || !from.startsWith(project)) {
-                        return place;
-                    }
-                    return place.startsWith(from)
-                            ? from.relativize(place)
-                            : from.relativize(project).resolve(project.relativize(place));
-                });
+        if (!place.startsWith(project) || !from.startsWith(project)) {
+            return place;
+        }
+        return place.startsWith(from)
+                ? from.relativize(place)
+                : from.relativize(project).resolve(project.relativize(place));
     }
 
     private static String changed(String text, UnaryOperator<Path> change) {

@@ -5,11 +5,14 @@ import io.faultline.report.HtmlReport;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.program.CacheEntry;
+import io.faultline.scenario.program.InputCopies;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,15 +31,57 @@ public final class FirstTimelines {
     private static final String SEED = "seed-";
     private static final String PAGE = "report.html";
 
+    /// The files and directories that a failure may have.
+    private static final List<String> WRITTEN =
+            List.of(
+                    PAGE,
+                    GuidedScenarios.NAME,
+                    InputCopies.DIRECTORY,
+                    "inputs.json",
+                    "scenario.resolved.yaml",
+                    "result.json",
+                    "events.ndjson",
+                    "events.ndjson.gz",
+                    "detector.csv",
+                    "junit.xml",
+                    "repro.txt",
+                    "error.txt",
+                    "hist",
+                    "hosts");
+
     private final Path folder;
-    private final String version;
+    private final Writer writer;
     private final Map<String, Long> first = new HashMap<>(); // its order does not matter
 
+    /// Writes a run into its directory.
+    @FunctionalInterface
+    public interface Writer {
+        void write(RunRecord record, Run run, Path directory) throws IOException;
+    }
+
+    /// Writes only the pages.
+    ///
     /// @param folder that of the search
     /// @param version the version of the product
     public FirstTimelines(Path folder, String version) {
+        this(
+                folder,
+                (_, run, place) ->
+                        new HtmlReport()
+                                .write(Changed.in(run.result(), "version", version), place));
+    }
+
+    /// @param folder that of the search
+    public FirstTimelines(Path folder, Writer writer) {
         this.folder = folder;
-        this.version = version;
+        this.writer = writer;
+    }
+
+    /// The directory of a seed.
+    ///
+    /// @param folder that of the search
+    public static Path directory(Path folder, long seed) {
+        return folder.resolve(FOLDER).resolve(SEED + seed);
     }
 
     /// Where the page of a seed is, seen from the folder of the search.
@@ -50,9 +95,7 @@ public final class FirstTimelines {
             return;
         }
         try {
-            var place = folder.resolve(page(record.seed())).getParent();
-            Files.createDirectories(place);
-            new HtmlReport().write(Changed.in(run.result(), "version", version), place);
+            writer.write(record, run, Files.createDirectories(directory(folder, record.seed())));
         } catch (IOException _) {
             // The search goes on without it. If nothing can be written there, its results say so.
         }
@@ -87,14 +130,16 @@ public final class FirstTimelines {
 
     /// Deletes those that are not among the first after all.
     public void keep(SearchReport report) throws IOException {
-        delete(
-                folder,
-                report.summary().groups().values().stream()
-                        .map(Summary.Group::seed)
-                        .sorted()
-                        .limit(MOST)
-                        .map(seed -> SEED + seed)
-                        .collect(Collectors.toSet()));
+        delete(folder, seeds(report).stream().map(seed -> SEED + seed).collect(Collectors.toSet()));
+    }
+
+    /// The seeds that have a page in the end.
+    public static List<Long> seeds(SearchReport report) {
+        return report.summary().groups().values().stream()
+                .map(Summary.Group::seed)
+                .sorted()
+                .limit(MOST)
+                .toList();
     }
 
     /// Deletes those of an earlier search, and nothing else that may be there.
@@ -105,8 +150,9 @@ public final class FirstTimelines {
     private static void delete(Path folder, Set<String> kept) throws IOException {
         for (var place : places(folder)) {
             if (!kept.contains(place.getFileName().toString())) {
-                Files.deleteIfExists(place.resolve(PAGE));
-                Files.deleteIfExists(place.resolve(GuidedScenarios.NAME));
+                for (var name : WRITTEN) {
+                    CacheEntry.delete(place.resolve(name));
+                }
                 deleteIfEmpty(place);
             }
         }

@@ -9,19 +9,45 @@ import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Written;
 import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.program.InputCopies;
+import io.faultline.scenario.program.ProgramCode;
+import io.faultline.scenario.service.ServerSettings;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Writes each run of a guided search that is not clean as a self-contained scenario file.
-///
-/// @param searched the scenario of the search
-/// @param directory that of the search
-public record GuidedScenarios(Written searched, Path directory) {
+/// Writes each run of a guided search that is not clean as a scenario file, and copies the inputs
+/// of programs beside it, so that its directory can be moved.
+public final class GuidedScenarios {
 
     static final String NAME = "scenario.yaml";
+
+    private final Written searched;
+    private final Path directory;
+    private InputCopies inputs;
+
+    /// @param searched the scenario of the search
+    /// @param directory that of the search
+    public GuidedScenarios(Written searched, Path directory) {
+        this.searched = searched;
+        this.directory = directory;
+    }
+
+    public Written searched() {
+        return searched;
+    }
+
+    public Path directory() {
+        return directory;
+    }
 
     /// The file of a seed, relative to the directory of the search.
     public static String file(long seed) {
@@ -45,20 +71,58 @@ public record GuidedScenarios(Written searched, Path directory) {
         var settings = report.guided().get().settings();
         for (var seeds : report.failingSeeds().values()) {
             for (long seed : seeds) {
-                write(searched.withSettings(settings.get(seed)), directory.resolve(file(seed)));
+                write(Optional.of(settings.get(seed)), FirstTimelines.directory(directory, seed));
             }
         }
     }
 
+    /// Writes the inputs of a run, and its scenario if it was guided.
+    public synchronized void write(Optional<? extends Map<String, String>> settings, Path place)
+            throws IOException {
+        if (inputs == null) {
+            inputs = new InputCopies(paths(searched.scenario()));
+        }
+        inputs.writeTo(Files.createDirectories(place));
+        if (settings.isPresent()) {
+            write(searched.withSettings(settings.get()), place);
+        }
+    }
+
+    /// Everything that the programs name by path, except the installations of servers.
+    private static SortedSet<Path> paths(Scenario scenario) {
+        var paths = new TreeSet<Path>();
+        for (var classPath : FileText.paths(ScenarioWriter.write(scenario))) {
+            Stream.of(classPath.split(File.pathSeparator))
+                    .map(it -> Path.of(it.endsWith("*") ? it.substring(0, it.length() - 1) : it))
+                    .filter(it -> it.isAbsolute() && Files.exists(it))
+                    .forEach(paths::add);
+        }
+        for (var code : scenario.programs().orElseThrow().code()) {
+            if (code.settings().service().isEmpty() && code.settings().command().isEmpty()) {
+                code.allVersions().flatMap(ProgramCode::sourceFiles).forEach(paths::add);
+            }
+            code.settings()
+                    .server()
+                    .flatMap(ServerSettings::path)
+                    .map(Path::of)
+                    .ifPresent(paths::remove);
+        }
+        return paths;
+    }
+
     /// Keeps the user's text and its parameters, so that `--set` can try a fix. If that text means
     /// something else in its new directory, the resolved scenario takes its place.
-    private static void write(Written run, Path file) throws IOException {
-        var place = Files.createDirectories(file.getParent());
-        var text = YamlWriter.write(run.tree());
-        WholeFile.write(
-                file, FileText.into(place, FileText.outOf(run.folder().orElse(Path.of("")), text)));
+    private void write(Written run, Path place) throws IOException {
+        var file = place.resolve(NAME);
+        var omitted =
+                inputs.omitted().stream()
+                        .map(it -> YamlWriter.comment("Too large to copy to inputs/: " + it))
+                        .collect(Collectors.joining());
+        var text = FileText.outOf(run.folder().orElse(Path.of("")), YamlWriter.write(run.tree()));
+        WholeFile.write(file, omitted + FileText.into(place, text));
         if (!means(file, run.scenario())) {
-            WholeFile.write(file, FileText.into(place, ScenarioWriter.write(run.scenario())));
+            WholeFile.write(
+                    file, omitted + FileText.into(place, ScenarioWriter.write(run.scenario())));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.search;
 
 import io.faultline.model.Probability;
+import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
@@ -41,6 +42,7 @@ public final class Search implements Planner {
     private final Optional<Baseline> baseline;
     private final Optional<GuidedRounds> rounds;
     private final GuidedResults.Collector guided = new GuidedResults.Collector();
+    private final FailureGroups causes = new FailureGroups();
     private long withoutNews;
 
     /// What is searched.
@@ -158,6 +160,16 @@ public final class Search implements Planner {
         return rounds.map(_ -> guided.results());
     }
 
+    /// The log records of the passing runs so far.
+    public PassingRuns passingRuns() {
+        return causes.passing();
+    }
+
+    /// The groups into which the logs divide the failures of some signatures.
+    synchronized SortedMap<String, List<FailureGroups.Group>> causes() {
+        return causes.groups();
+    }
+
     Optional<Baseline> baseline() {
         return baseline;
     }
@@ -214,6 +226,9 @@ public final class Search implements Planner {
         var record = run.get();
         var brought = News.of(record, summary);
         rounds.ifPresent(it -> it.learn(record));
+        if (plan.scenario().programs().isPresent()) {
+            causes.add(record);
+        }
         boolean coversMore = guided.add(record, summary);
         withoutNews = brought.isNothing() && !coversMore ? withoutNews + 1 : 0;
         if (!brought.isNothing()) {

@@ -252,6 +252,12 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         ? "."
                         : ": " + Quantity.inMilliseconds(findings.getFirst().getValue()));
         html.raw("</p>\n");
+        Optional.ofNullable(report.causes().get(entry.getKey()))
+                .flatMap(SearchReport.Cause::line)
+                .ifPresent(line ->
+                        html.write(
+                                "<p>Their common log line is %s:</p>\n<pre>%s</pre>\n",
+                                line.rarity(), line.text()));
         if (group.count() > 1) {
             html.raw("<p>Seeds: ");
             html.text(report.seedList(entry.getKey()).replace(",", ", "));

@@ -35,6 +35,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// What a search has found, for people and for machines. There is no wall-clock time in it, so
 /// equal searches make equal reports.
@@ -48,6 +49,7 @@ import java.util.TreeSet;
 /// @param failingSeeds the seeds of each signature
 /// @param baseline the failure of a run without faults, if any
 /// @param guided present for a guided search
+/// @param causes what the logs show, for some groups of the summary, by the name of the group
 public record SearchReport(
         Search.Plan plan,
         Summary summary,
@@ -57,7 +59,8 @@ public record SearchReport(
         SortedMap<String, ShrinkReport> shrunk,
         SortedMap<String, Seeds> failingSeeds,
         Optional<Baseline> baseline,
-        Optional<GuidedResults> guided) {
+        Optional<GuidedResults> guided,
+        SortedMap<String, Cause> causes) {
 
     /// Goes up when a reader of the file could break.
     public static final int SCHEMA_VERSION = 1;
@@ -76,7 +79,13 @@ public record SearchReport(
     /// A number above this is a seed, and not a count of seeds.
     private static final long MOST_MEANT = 1_000_000_000;
 
+    /// A group of failures. If a signature has several, their names are numbered.
+    ///
+    /// @param line empty for the failures that fit no other group of the signature
+    public record Cause(String signature, Optional<CommonLine> line) {}
+
     public SearchReport {
+        causes = Collections.unmodifiableSortedMap(new TreeMap<>(causes));
         news = List.copyOf(news);
         shrunk = Collections.unmodifiableSortedMap(new TreeMap<>(shrunk));
         failingSeeds = Collections.unmodifiableSortedMap(new TreeMap<>(failingSeeds));
@@ -84,16 +93,21 @@ public record SearchReport(
 
     /// Before anything is shrunk.
     public SearchReport(Search search, Campaign.Ending ending, String version) {
+        this(search, ending, version, Grouping.of(search));
+    }
+
+    private SearchReport(Search search, Campaign.Ending ending, String version, Grouping grouping) {
         this(
                 search.plan(),
-                search.summary(),
+                grouping.summary(),
                 search.news(),
                 search.isPointless() ? Campaign.Ending.BASELINE : ending,
                 version,
                 new TreeMap<>(),
-                search.seeds(),
+                grouping.seeds(),
                 search.baseline(),
-                search.guided());
+                search.guided(),
+                grouping.causes());
     }
 
     /// The exit code of the search. A violation without faults counts even if no seed shows it.
@@ -203,7 +217,7 @@ public record SearchReport(
     }
 
     /// The command that repeats a reported run.
-    String replay(long seed) {
+    public String replay(long seed) {
         return plan.replay()
                 + guided.map(it -> Guidance.arguments(it.settings().get(seed)))
                         .orElse(" --seed " + seed);
@@ -282,16 +296,18 @@ public record SearchReport(
         return new JsonObject().with("finding", baseline.finding()).with("scenario", Baseline.FILE);
     }
 
-    private JsonObject json(String signature, Summary.Group group) {
-        var smallest = Optional.ofNullable(shrunk.get(signature));
+    private JsonObject json(String name, Summary.Group group) {
+        var smallest = Optional.ofNullable(shrunk.get(name));
+        var cause = Optional.ofNullable(causes.get(name));
         var json =
                 new JsonObject()
-                        .with("signature", signature)
+                        .with("signature", cause.map(Cause::signature).orElse(name))
+                        .with("logLine", cause.flatMap(Cause::line))
                         .with("count", group.count())
                         .with("exitCode", group.exitCode())
                         .with("firstSeed", group.seed())
                         .with("firstSeedText", Long.toString(group.seed()))
-                        .with("seeds", failingSeeds.get(signature).toString())
+                        .with("seeds", failingSeeds.get(name).toString())
                         .with("fingerprint", group.fingerprint())
                         .with("findings", group.findings())
                         .with("replay", replay(group.seed()))
@@ -372,6 +388,8 @@ public record SearchReport(
                                                     plan.scenario().programs().isPresent()
                                                             || new Signature(entry.getKey())
                                                                     .isProvisional()))));
+            Optional.ofNullable(causes.get(entry.getKey()))
+                    .ifPresent(it -> lines.addAll(lines(it)));
             if (group.count() > 1) {
                 lines.add("    seeds:     " + seedList(entry.getKey()));
             }
@@ -400,6 +418,17 @@ public record SearchReport(
             }
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    private static List<String> lines(Cause cause) {
+        if (cause.line().isEmpty()) {
+            return List.of("    log line:  none that is common here and rare in passing runs");
+        }
+        var line = cause.line().get();
+        return Stream.concat(
+                        Stream.of("    log line:  " + line.rarity()),
+                        line.text().lines().map(it -> "      " + it))
+                .toList();
     }
 
     /// A finding with its seed, which some findings already begin with.

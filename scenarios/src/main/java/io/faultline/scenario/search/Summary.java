@@ -79,6 +79,10 @@ public record Summary(
             String fingerprint,
             SequencedMap<String, String> findings) {
 
+        static Group of(RunRecord run) {
+            return new Group(1, run.exitCode(), run.seed(), run.fingerprint(), run.findings());
+        }
+
         Group merge(Group other) {
             var first = seed <= other.seed ? this : other;
             return new Group(
@@ -118,14 +122,7 @@ public record Summary(
         exitCodes.put(record.exitCode(), 1L);
         var groups = new TreeMap<String, Group>();
         if (!record.signature().isClean()) {
-            groups.put(
-                    record.signature().text(),
-                    new Group(
-                            1,
-                            record.exitCode(),
-                            record.seed(),
-                            record.fingerprint(),
-                            record.findings()));
+            groups.put(record.signature().text(), Group.of(record));
         }
         var found = new TreeMap<String, Seen>();
         record.found()

@@ -1,6 +1,7 @@
 package io.faultline.scenario.store;
 
 import io.faultline.report.WholeFile;
+import io.faultline.report.program.PassingRuns;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.FileText;
 import io.faultline.scenario.campaign.Fields;
@@ -260,6 +261,27 @@ public record CampaignFolder(Path path, Kind kind) {
         }
         write(SweepPage.NAME, report.page(Optional.empty()));
         write(kind.results, report::writeJson);
+    }
+
+    /// The passing runs of a search; none if the path is neither its directory, nor one of its
+    /// failures or shrunk failures, nor a file of these.
+    public static PassingRuns passingRunsAround(Path path) throws IOException {
+        var passing = new PassingRuns();
+        var whole = path.toAbsolutePath().normalize();
+        var directory = Files.isDirectory(whole) ? whole : whole.getParent();
+        var search =
+                Stream.of(directory, directory.resolve("../..").normalize())
+                        .filter(it -> isOne(it) && Files.exists(it.resolve(Kind.SEARCH.plan)))
+                        .findFirst();
+        if (search.isPresent()) {
+            RunLog.forEach(
+                    search.get().resolve(RUNS),
+                    run ->
+                            run.log()
+                                    .filter(_ -> run.signature().isClean())
+                                    .ifPresent(it -> passing.add(it.templates())));
+        }
+        return passing;
     }
 
     /// Whether there are runs of a campaign in a folder.

@@ -126,7 +126,8 @@ class SearchPageTest {
                 report.shrunk(),
                 report.failingSeeds(),
                 report.baseline(),
-                guided);
+                guided,
+                report.causes());
     }
 
     private SearchReport search(String seeds, int threads) throws IOException {

@@ -168,7 +168,8 @@ class SummaryTest {
                         new TreeMap<>(),
                         seeds,
                         Optional.empty(),
-                        Optional.empty())
+                        Optional.empty(),
+                        new TreeMap<>())
                 .json();
     }
 
@@ -202,6 +203,7 @@ class SummaryTest {
                 code == 2 && random.nextBoolean(),
                 random.nextBoolean(),
                 SearchAssertions.NONE,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

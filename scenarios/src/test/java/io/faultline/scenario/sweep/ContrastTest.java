@@ -159,6 +159,7 @@ class ContrastTest {
                 false,
                 SearchAssertions.NONE,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -134,6 +134,7 @@ class TuningTest {
                 false,
                 new SearchAssertions(new TreeMap<>()),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

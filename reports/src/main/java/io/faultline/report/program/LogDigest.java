@@ -1,0 +1,61 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.LogClassifier.Part;
+import io.faultline.report.program.LogLine.Source;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// The distinct [templates][LogTemplate] of a log, whichever host printed them and ignoring case,
+/// in order of their first occurrence. Stack frames are left out, because they add nothing to their
+/// exception.
+public final class LogDigest {
+
+    /// Further templates are dropped; a log with so many has variable words without digits.
+    private static final int DISTINCT = 10_000;
+
+    /// The lines with one template.
+    public record Entry(Line first, LogLevel level, int count) {
+
+        /// The first line, with the number of the others.
+        public Line summary() {
+            return first.withSimilar(count - 1);
+        }
+    }
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final LogClassifier classifier = new LogClassifier();
+    private int added;
+
+    /// Adds the next line of a stored log.
+    ///
+    /// @param host empty for a fault
+    public void add(SimTime time, String host, String text) {
+        var kind = classifier.classify(time, host, text);
+        if (kind.part() != Part.FRAME) {
+            add(new LogLine(added++, time, host, kind.level(), Source.OUTPUT, text));
+        }
+    }
+
+    void add(LogLine line) {
+        var template = LogTemplate.of(line.text()).toLowerCase(Locale.ROOT);
+        var known = entries.get(template);
+        if (known != null) {
+            entries.put(template, new Entry(known.first, known.level, known.count + 1));
+        } else if (entries.size() < DISTINCT) {
+            entries.put(template, new Entry(line.message(0), line.level(), 1));
+        }
+    }
+
+    /// The entries whose template another log lacks.
+    public List<Entry> without(LogDigest other) {
+        return entries.entrySet().stream()
+                .filter(it -> !other.entries.containsKey(it.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+}

@@ -1,0 +1,78 @@
+package io.faultline.report.program;
+
+import io.faultline.report.program.LogLine.Source;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Joins the lines of the merged log into records: a message, with its exception and any further
+/// lines. A record is identified by the templates of its message and of its root cause, so one
+/// message with two different causes counts as two kinds of record.
+final class LogRecords implements Consumer<LogLine> {
+
+    private static final String CAUSE = "Caused by: ";
+
+    /// @param rootCause the innermost exception, unless that is the message itself
+    record LogRecord(LogLine message, Optional<String> rootCause) {
+
+        /// A hash of the templates, which is the same in every JVM.
+        int template() {
+            return (LogTemplate.of(LogMessage.of(Excerpts.line(message.text())))
+                            + rootCause.map(LogTemplate::of).orElse(""))
+                    .hashCode();
+        }
+
+        Evidence.Line line() {
+            var line = message.message(0);
+            return rootCause
+                    .map(it -> line.withText(line.text() + "\n    " + Excerpts.line(it)))
+                    .orElse(line);
+        }
+    }
+
+    private final Consumer<LogRecord> reader;
+    private final Map<String, LogRecord> open = new LinkedHashMap<>();
+
+    LogRecords(Consumer<LogRecord> reader) {
+        this.reader = reader;
+    }
+
+    @Override
+    public void accept(LogLine line) {
+        if (line.source() == Source.EVENT) {
+            reader.accept(new LogRecord(line, Optional.empty()));
+            return;
+        }
+        var record = open.get(line.host());
+        if (record == null || !continues(record.message(), line)) {
+            Optional.ofNullable(open.put(line.host(), new LogRecord(line, Optional.empty())))
+                    .ifPresent(reader);
+        } else if (line.text().startsWith(CAUSE)) {
+            setCause(record, line.text().substring(CAUSE.length()));
+        } else if (line.source() == Source.OUTPUT && line.isProblem()) {
+            setCause(record, line.text());
+        }
+    }
+
+    private void setCause(LogRecord record, String exception) {
+        open.put(record.message().host(), new LogRecord(record.message(), Optional.of(exception)));
+    }
+
+    /// A logger that names the level of each message prints the rest of a record without one.
+    private static boolean continues(LogLine message, LogLine line) {
+        return line.source() == Source.CONTINUATION
+                || line.time().nanos() - message.time().nanos() <= LogClassifier.SAME_RECORD
+                        && LogLevel.namedIn(line.text()).isEmpty()
+                        && (LogLevel.namedIn(message.text()).isPresent()
+                                || message.text().startsWith(LogClassifier.TRACEBACK)
+                                        && line.isProblem());
+    }
+
+    /// Passes on the last record of each host.
+    void flush() {
+        open.values().forEach(reader);
+        open.clear();
+    }
+}

@@ -1,0 +1,46 @@
+package io.faultline.report.program;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Counts in how many passing runs of a search each kind of log record occurs.
+///
+/// A record that is rare in passing runs is evidence when a failing run has it, as in statistical
+/// debugging (Liblit et al., PLDI 2005). Its rarity is the inverse document frequency.
+public final class PassingRuns {
+
+    private final Map<Integer, Integer> counts = new HashMap<>(); // looked up, never iterated
+    private int runs;
+    private int singletons;
+
+    /// @param templates the distinct templates of one passing run
+    public synchronized void add(Collection<Integer> templates) {
+        runs++;
+        for (int template : templates) {
+            int count = counts.merge(template, 1, Integer::sum);
+            singletons += count == 1 ? 1 : count == 2 ? -1 : 0;
+        }
+    }
+
+    public synchronized int runs() {
+        return runs;
+    }
+
+    /// The number of runs with a template.
+    public synchronized int count(int template) {
+        return counts.getOrDefault(template, 0);
+    }
+
+    /// The probability that a passing run has a template, by Laplace's rule of succession.
+    public synchronized double frequency(int template) {
+        return (count(template) + 1.0) / (runs + 2);
+    }
+
+    /// A message that is no warning is discounted by the number of templates that occurred only
+    /// once. If that is high, messages contain variable words, and an unseen one means nothing.
+    synchronized double rarity(SuspectLine suspect) {
+        double novelty = suspect.isProblem() ? 0 : singletons / (runs + 2.0);
+        return Math.max(0, -StrictMath.log(frequency(suspect.template()) + novelty));
+    }
+}

@@ -1,0 +1,166 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.program.LogRecords.LogRecord;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/// Weighs each kind of log record before a failure by what the failing run alone shows: its level,
+/// its host, when it first occurred, and how often. No rule depends on the program.
+final class SuspectSearch {
+
+    private static final int SHOWN = 8;
+    private static final int DISTINCT = 10_000;
+
+    /// A record that this fraction of the passing runs have is never shown.
+    private static final double USUAL = 0.75;
+
+    /// The factors of a weight, relative to an error.
+    private static final double WARNING = 0.8;
+
+    private static final double OTHER = 0.4;
+    private static final double WITH_EXCEPTION = 1.25;
+    private static final double FIRST_ERROR = 1.5;
+    private static final double BEFORE_OPERATION = 0.5;
+    private static final double BEFORE_FAULTS = 0.2;
+    private static final double PER_REPETITION = 0.25;
+
+    /// Any fault breaks connections. Passing runs show that; without them, it is assumed.
+    private static final double BROKEN_CONNECTION = 0.5;
+
+    private static final List<String> CONNECTION_EXCEPTIONS =
+            List.of("java.net.", "java.io.EOFException", "java.nio.channels.Closed");
+
+    /// The period in which the cause lies.
+    ///
+    /// @param operation the start of the first operation that is involved, or else the first fault
+    record Period(SimTime firstFault, SimTime operation, SimTime failure) {}
+
+    /// @param best the occurrence with the highest weight
+    private record Occurrences(LogRecord best, double weight, SimTime first, int count) {}
+
+    private final Period period;
+    private final ToDoubleFunction<String> hostWeight;
+    private final Map<Integer, Occurrences> kinds = new LinkedHashMap<>();
+    private LogRecord firstError;
+
+    /// @param hostWeight 1 for a host that the failure implicates, less for others
+    SuspectSearch(Period period, ToDoubleFunction<String> hostWeight) {
+        this.period = period;
+        this.hostWeight = hostWeight;
+    }
+
+    void read(LogRecord record) {
+        var time = record.message().time();
+        if (time.isAfter(period.failure())) {
+            return;
+        }
+        if (isEarlierError(record)) {
+            firstError = record;
+        }
+        int template = record.template();
+        if (kinds.size() < DISTINCT || kinds.containsKey(template)) {
+            kinds.merge(template, new Occurrences(record, weight(record), time, 1), this::merge);
+        }
+    }
+
+    /// The first error of an implicated host precedes the errors that follow from it.
+    private boolean isEarlierError(LogRecord record) {
+        var message = record.message();
+        return message.level() == LogLevel.ERROR
+                && !isBrokenConnection(record)
+                && recency(message.time()) == 1
+                && hostWeight.applyAsDouble(message.host()) == 1
+                && (firstError == null || message.entry() < firstError.message().entry());
+    }
+
+    private boolean isWithFirstError(LogLine message) {
+        return firstError != null
+                && message.level() == LogLevel.ERROR
+                && message.host().equals(firstError.message().host())
+                && Math.abs(message.time().nanos() - firstError.message().time().nanos())
+                        <= LogClassifier.SAME_RECORD;
+    }
+
+    private static boolean isBrokenConnection(LogRecord record) {
+        return CONNECTION_EXCEPTIONS.stream().anyMatch(record.rootCause().orElse("")::startsWith);
+    }
+
+    private Occurrences merge(Occurrences earlier, Occurrences later) {
+        var best = later.weight > earlier.weight ? later : earlier;
+        var first = later.first.isBefore(earlier.first) ? later.first : earlier.first;
+        return new Occurrences(best.best, best.weight, first, earlier.count + 1);
+    }
+
+    private double weight(LogRecord record) {
+        var message = record.message();
+        double level =
+                switch (message.level()) {
+                    case ERROR -> 1;
+                    case WARN -> message.source() == Source.EVENT ? OTHER : WARNING;
+                    case INFO, DEBUG -> OTHER;
+                };
+        return level
+                * (record.rootCause().isPresent() ? WITH_EXCEPTION : 1)
+                * (message.host().isEmpty() ? 1 : hostWeight.applyAsDouble(message.host()))
+                * Math.sqrt(recency(message.time()));
+    }
+
+    private double recency(SimTime time) {
+        if (time.isBefore(period.firstFault())) {
+            return BEFORE_FAULTS;
+        }
+        return time.isBefore(period.operation()) ? BEFORE_OPERATION : 1;
+    }
+
+    /// @param isCompared whether they will be compared with passing runs
+    List<SuspectLine> suspects(boolean isCompared) {
+        return kinds.entrySet().stream()
+                .map(it -> suspect(it.getKey(), it.getValue(), isCompared))
+                .toList();
+    }
+
+    /// The recency of the best occurrence and that of the first count equally.
+    private SuspectLine suspect(int template, Occurrences all, boolean isCompared) {
+        double weight =
+                all.weight
+                        * (!isCompared && isBrokenConnection(all.best) ? BROKEN_CONNECTION : 1)
+                        * (isWithFirstError(all.best.message()) ? FIRST_ERROR : 1)
+                        * Math.sqrt(recency(all.first))
+                        / (1 + PER_REPETITION * StrictMath.log(all.count));
+        return new SuspectLine(
+                template,
+                (int) Math.round(100 * weight),
+                all.best.message().level().isProblem() || all.best.rootCause().isPresent(),
+                all.best.line());
+    }
+
+    /// The best suspects, in order of rank. Without passing runs, only warnings and errors since
+    /// the first fault qualify.
+    Lines lines(PassingRuns passing) {
+        var candidates =
+                suspects(passing.runs() > 0).stream()
+                        .filter(it ->
+                                passing.runs() > 0
+                                        || it.isProblem()
+                                                && !it.line().time().isBefore(period.firstFault()))
+                        .filter(it -> passing.frequency(it.template()) < USUAL)
+                        .toList();
+        var lines =
+                SuspectLine.ranked(candidates, passing, SHOWN).stream()
+                        .map(it -> it.line().withText(share(it, passing) + it.line().text()))
+                        .toList();
+        return new Lines(lines, 0);
+    }
+
+    private static String share(SuspectLine suspect, PassingRuns passing) {
+        return passing.runs() == 0
+                ? ""
+                : "[%s/%s] ".formatted(passing.count(suspect.template()), passing.runs());
+    }
+}

@@ -1,0 +1,109 @@
+package io.faultline.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.program.Evidence;
+import io.faultline.report.program.PassingRuns;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// The ranking of a failing run's log lines.
+class SuspectLinesTest {
+
+    private static ProgramTrace withFault() {
+        return new ProgramTrace("db", "peer").down(1000, "kill", "peer");
+    }
+
+    private static PassingRuns passing(int runs, String... lines) {
+        var trace = withFault();
+        for (int i = 0; i < lines.length; i++) {
+            trace.print(2000 + i, "db", lines[i]);
+        }
+        var templates = trace.result().logProfile().orElseThrow().templates();
+        var passing = new PassingRuns();
+        for (int i = 0; i < runs; i++) {
+            passing.add(templates);
+        }
+        return passing;
+    }
+
+    private static List<String> ranked(ProgramTrace trace, PassingRuns passing) {
+        var result = trace.print(9000, "db", "bad").violates("no printed").result();
+        return result.comparedWith(passing).evidence().getFirst().suspects().stream()
+                .flatMap(it -> it.lines().stream())
+                .map(Evidence.Line::text)
+                .toList();
+    }
+
+    private static ProgramTrace failing() {
+        return withFault()
+                .print(2000, "db", "ERROR lost peer 7")
+                .print(3000, "db", "WARN truncating the log")
+                .print(4000, "db", "INFO skipping the journal");
+    }
+
+    @Test
+    void withoutPassingRunsErrorsPrecedeWarnings() {
+        assertThat(ranked(failing(), new PassingRuns()))
+                .containsExactly("ERROR lost peer 7", "WARN truncating the log");
+    }
+
+    @Test
+    void anErrorThatPassingRunsHaveTooIsNoSuspect() {
+        assertThat(ranked(failing(), passing(20, "ERROR lost peer 3")))
+                .containsExactly(
+                        "[0/20] WARN truncating the log", "[0/20] INFO skipping the journal");
+    }
+
+    @Test
+    void oneMessageWithAnotherRootCauseIsAnotherRecord() {
+        var trace =
+                withFault()
+                        .print(2000, "db", "ERROR cannot start")
+                        .print(2000, "db", "java.lang.RuntimeException: no quorum")
+                        .print(2000, "db", "\tat Server.main(Server.java:3)")
+                        .print(2000, "db", "Caused by: java.io.IOException: bad epoch");
+
+        assertThat(ranked(trace, passing(20, "ERROR cannot start")))
+                .containsExactly("[0/20] ERROR cannot start\n    java.io.IOException: bad epoch");
+    }
+
+    @Test
+    void withoutPassingRunsBrokenConnectionsComeLast() {
+        var trace =
+                withFault()
+                        .print(2000, "db", "ERROR cannot send")
+                        .print(2000, "db", "java.net.SocketException: Connection reset")
+                        .print(3000, "db", "WARN truncating the log");
+
+        assertThat(ranked(trace, new PassingRuns())).startsWith("WARN truncating the log");
+    }
+
+    @Test
+    void anUnseenMessageMeansNothingIfEveryRunHasSome() {
+        var passing = new PassingRuns();
+        for (char c = 'g'; c <= 'z'; c++) {
+            var trace =
+                    withFault()
+                            .print(2000, "db", "INFO hello x" + c)
+                            .print(3000, "db", "INFO goodbye x" + c);
+            passing.add(trace.result().logProfile().orElseThrow().templates());
+        }
+
+        assertThat(ranked(withFault().print(2000, "db", "INFO hello stranger"), passing)).isEmpty();
+    }
+
+    @Test
+    void linesAfterTheFailureAreNoSuspects() {
+        var result =
+                withFault()
+                        .print(2000, "db", "bad")
+                        .violates("no printed")
+                        .print(3000, "db", "ERROR too late")
+                        .result();
+
+        assertThat(result.evidence().getFirst().suspects()).isEmpty();
+    }
+}

@@ -1,0 +1,153 @@
+package io.faultline.scenario.compare;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.html.Html;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.program.LogDigest;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.log.HostLine;
+import io.faultline.scenario.log.RecordedLog;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The log lines that only one of two runs of programs has.
+///
+/// Two releases or configurations diverge at once in timing and numbers, so lines are compared by
+/// their templates. A template that a run has before its first fault shows how that side starts,
+/// not how it reacts; such templates are listed only if nothing else differs.
+///
+/// @param lines the earliest differences and the earliest warnings, in order of time
+/// @param omitted the number of other differences
+record LogComparison(List<Line> lines, int omitted) {
+
+    private static final String TITLE = "Log lines of only one run";
+    private static final int EARLIEST = 5;
+    private static final int WARNINGS = 10;
+
+    /// @param side `base` or `new`
+    /// @param host empty for a fault
+    record Line(String side, SimTime time, String host, String text, boolean isWarning) {}
+
+    /// Empty unless both results have the log of programs.
+    static Optional<LogComparison> of(Path base, Path changed) throws IOException {
+        var before = Log.in(base);
+        var after = Log.in(changed);
+        if (!before.hasPrograms || !after.hasPrograms) {
+            return Optional.empty();
+        }
+        var all = differences(before, after, false);
+        all = all.isEmpty() ? differences(before, after, true) : all;
+        var shown =
+                Stream.concat(
+                                all.stream().limit(EARLIEST),
+                                all.stream().skip(EARLIEST).filter(Line::isWarning).limit(WARNINGS))
+                        .toList();
+        return Optional.of(new LogComparison(shown, all.size() - shown.size()));
+    }
+
+    private static List<Line> differences(Log before, Log after, boolean includesStart) {
+        return Stream.concat(
+                        before.without(after, "base", includesStart),
+                        after.without(before, "new", includesStart))
+                .sorted(Comparator.comparing(Line::time))
+                .toList();
+    }
+
+    private static final class Log implements Consumer<HostLine> {
+        private final LogDigest digest = new LogDigest();
+        private SimTime firstFault;
+        private boolean hasPrograms;
+
+        static Log in(Path results) throws IOException {
+            var log = new Log();
+            var recorded =
+                    RecordedLog.in(
+                            results.endsWith("result.json") ? results.resolveSibling("") : results);
+            if (recorded.isPresent()) {
+                recorded.get().read(log);
+            }
+            return log;
+        }
+
+        @Override
+        public void accept(HostLine line) {
+            hasPrograms |= line.start() > 0;
+            if (firstFault == null && line.host().isEmpty()) {
+                firstFault = line.time();
+            }
+            digest.add(line.time(), line.host(), line.text());
+        }
+
+        Stream<Line> without(Log other, String side, boolean includesStart) {
+            return digest.without(other.digest).stream()
+                    .filter(it ->
+                            includesStart
+                                    || firstFault != null
+                                            && !it.first().time().isBefore(firstFault))
+                    .map(it ->
+                            new Line(
+                                    side,
+                                    it.first().time(),
+                                    it.first().host(),
+                                    it.summary().text(),
+                                    it.level().isProblem()));
+        }
+    }
+
+    private String remark() {
+        return lines.isEmpty()
+                ? "none: the logs differ at most in numbers, order and repetitions"
+                : "the first few, then warnings; words with digits are ignored";
+    }
+
+    List<String> text() {
+        var text = new ArrayList<String>();
+        text.add("  " + TITLE + " (" + remark() + ")");
+        int width = lines.stream().mapToInt(it -> it.host.length()).max().orElse(0) + 1;
+        for (var line : lines) {
+            text.add(
+                    ("    %-4s %9s  %-" + width + "s %s")
+                            .formatted(line.side, time(line), line.host, line.text));
+        }
+        if (omitted > 0) {
+            text.add("    … and " + Quantity.count(omitted) + " more");
+        }
+        return text;
+    }
+
+    private static String time(Line line) {
+        return Quantity.inMilliseconds(line.time.toString());
+    }
+
+    JsonObject json() {
+        return new JsonObject().with("lines", lines).with("omitted", omitted);
+    }
+
+    void write(Html html) {
+        CampaignHtml.section(TITLE, html);
+        html.write("<div class=\"card\"><p class=\"note\">%s.</p>\n", Html.capital(remark()));
+        if (!lines.isEmpty()) {
+            html.raw("<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th>Run</th>");
+            html.raw(
+                    "<th class=\"number\">Time</th><th>Host</th><th>Line</th></tr></thead><tbody>\n");
+            for (var line : lines) {
+                html.write("<tr><td>%s</td>", line.side);
+                html.number("Time", time(line));
+                html.write("<td>%s</td><td><code>%s</code></td></tr>\n", line.host, line.text);
+            }
+            html.raw("</tbody></table></div>\n");
+        }
+        if (omitted > 0) {
+            html.element("p", "… and " + Quantity.count(omitted) + " more.");
+        }
+        html.raw("</div>\n");
+    }
+}

@@ -1,0 +1,172 @@
+package io.faultline.scenario.program;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Copies of a scenario's sources, jars and directories, in `inputs/` beside its file.
+///
+/// A copy stands in for an original that the file no longer finds, because it was moved out of its
+/// project. While the original is found it is used, so that a fix to it takes effect. The files are
+/// copied once; further directories get hard links to those copies.
+public final class InputCopies {
+
+    public static final String DIRECTORY = "inputs";
+
+    private static final long MAX_BYTES = 100_000_000;
+
+    /// The real paths of files, links and directories, by the paths that the scenario sees.
+    private final SortedMap<Path, Path> entries = new TreeMap<>();
+
+    private final List<Path> omitted = new ArrayList<>();
+    private final Map<Path, Path> firstCopies = new HashMap<>(); // looked up, never iterated
+
+    /// @param inputs absolute paths of existing files and directories
+    public InputCopies(Collection<Path> inputs) throws IOException {
+        long room = MAX_BYTES;
+        for (var input : inputs) {
+            var tree = new Tree(input.toRealPath(), room);
+            Files.walkFileTree(tree.root, tree);
+            if (tree.room < 0) {
+                omitted.add(input);
+            } else {
+                tree.found.forEach(it -> entries.put(input.resolve(tree.root.relativize(it)), it));
+                room = tree.room;
+            }
+        }
+    }
+
+    /// The inputs that are too large to copy.
+    public List<Path> omitted() {
+        return List.copyOf(omitted);
+    }
+
+    /// Writes the copies for a scenario file in a directory, unless they exist.
+    public void writeTo(Path directory) throws IOException {
+        for (var entry : entries.entrySet()) {
+            var written = ClassPath.seenFrom(directory, entry.getKey());
+            var copy = location(written, directory);
+            if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createDirectories(copy.getParent());
+                linkOrCopy(entry.getValue(), copy);
+            }
+        }
+    }
+
+    private void linkOrCopy(Path original, Path copy) throws IOException {
+        if (Files.isDirectory(original, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectory(copy);
+        } else if (!link(copy, firstCopies.get(original))) {
+            Files.copy(
+                    original, copy, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+            firstCopies.put(original, copy);
+        }
+    }
+
+    private static boolean link(Path link, Path existing) throws IOException {
+        try {
+            if (existing != null) {
+                Files.createLink(link, existing);
+            }
+            return existing != null;
+        } catch (FileSystemException _) {
+            return false; // The file system has no hard links, or the first copy is gone.
+        }
+    }
+
+    /// The copy, if there is one and it must replace what a path resolves to.
+    ///
+    /// @param written the path as the scenario file has it
+    /// @param directory that of the file
+    static Optional<Path> replacing(Path resolved, Path written, Path directory) {
+        return Optional.of(written)
+                .filter(it -> it.isAbsolute() || it.startsWith(".."))
+                .filter(_ -> Files.isDirectory(directory.resolve(DIRECTORY)))
+                .map(it -> location(it, directory))
+                .filter(Files::exists)
+                .filter(copy -> !isOriginal(resolved.toFile(), copy.toFile()));
+    }
+
+    private static Path location(Path written, Path directory) {
+        var copy = directory.resolve(DIRECTORY);
+        for (var name : written.normalize()) {
+            copy = "..".equals(name.toString()) ? copy : copy.resolve(name);
+        }
+        return copy.toAbsolutePath().normalize();
+    }
+
+    /// A path such as `../..` names some directory wherever the file is, so entries must match.
+    private static boolean isOriginal(File resolved, File copy) {
+        var names = copy.list();
+        if (names == null || !resolved.isDirectory()) {
+            return resolved.exists();
+        }
+        long shared = Stream.of(names).filter(it -> new File(resolved, it).exists()).count();
+        return 2 * shared > names.length || names.length == 0;
+    }
+
+    /// Collects the entries of an input, until their size exceeds the room that is left.
+    private static final class Tree extends SimpleFileVisitor<Path> {
+        private final Path root;
+        private final List<Path> found = new ArrayList<>();
+        private long room;
+
+        Tree(Path root, long room) {
+            this.root = root;
+            this.room = room;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes ignored) {
+            if (!directory.equals(root) && isGenerated(directory)) {
+                return FileVisitResult.SKIP_SUBTREE;
+            }
+            found.add(directory);
+            return FileVisitResult.CONTINUE;
+        }
+
+        private static boolean isGenerated(Path directory) {
+            return directory.endsWith(".git")
+                    || directory.endsWith(".gradle")
+                    || UnwatchedFiles.hasResults(directory)
+                    || isOutput(directory, "target", "pom.xml")
+                    || isOutput(directory, "build", "build.gradle")
+                    || isOutput(directory, "build", "build.gradle.kts");
+        }
+
+        private static boolean isOutput(Path directory, String name, String buildFile) {
+            return directory.endsWith(name) && Files.exists(directory.resolveSibling(buildFile));
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (attributes.isSymbolicLink()
+                    || attributes.isRegularFile() && Files.isReadable(file)) {
+                found.add(file);
+                room -= attributes.size();
+            }
+            return room < 0 ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException e) {
+            return FileVisitResult.CONTINUE; // Programs cannot read it either.
+        }
+    }
+}

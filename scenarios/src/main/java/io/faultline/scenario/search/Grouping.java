@@ -1,0 +1,39 @@
+package io.faultline.scenario.search;
+
+import io.faultline.model.Changed;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.search.SearchReport.Cause;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The results of a search, with [FailureGroups] in place of the signatures that they divide. A
+/// group is named by its signature and, if that has several, its number.
+///
+/// @param seeds by the name of the group
+/// @param causes by the name of the group
+record Grouping(Summary summary, SortedMap<String, Seeds> seeds, SortedMap<String, Cause> causes) {
+
+    static Grouping of(Search search) {
+        var summary = search.summary();
+        var groups = new TreeMap<>(summary.groups());
+        var seeds = new TreeMap<>(search.seeds());
+        var causes = new TreeMap<String, Cause>();
+        search.causes()
+                .forEach((signature, parts) -> {
+                    groups.remove(signature);
+                    seeds.remove(signature);
+                    for (int i = 0; i < parts.size(); i++) {
+                        var name =
+                                parts.size() == 1
+                                        ? signature
+                                        : "%s, group %s of %s"
+                                                .formatted(signature, i + 1, parts.size());
+                        groups.put(name, parts.get(i).first());
+                        seeds.put(name, Seeds.of(parts.get(i).seeds()));
+                        causes.put(name, new Cause(signature, parts.get(i).line()));
+                    }
+                });
+        return new Grouping(Changed.in(summary, "groups", groups), seeds, causes);
+    }
+}

@@ -1,0 +1,86 @@
+package io.faultline.scenario.store;
+
+import io.faultline.model.Changed;
+import io.faultline.report.program.PassingRuns;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.Guidance;
+import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.search.GuidedScenarios;
+import io.faultline.scenario.search.SearchReport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Writes the reported failures of a search of programs as complete, movable results directories.
+///
+/// The first failure of a signature is written as soon as it occurs. When the search has ended, the
+/// first run of each group is repeated, so that its report can use all passing runs as evidence.
+///
+/// @param scenarios writes the inputs, and the scenario files of a guided search
+/// @param version the version of the product
+public record FailureResults(GuidedScenarios scenarios, String version) {
+
+    /// The command of a guided run, which stays valid when its directory is moved.
+    private static final String REPLAY =
+            "faultline run scenario.yaml  # in the directory of this report";
+
+    /// Writes a run that the search has just made.
+    public void write(RunRecord record, Run run, Path directory) throws IOException {
+        write(record.seed(), record.guidance().map(Guidance::settings), run, directory);
+    }
+
+    private void write(
+            long seed, Optional<? extends Map<String, String>> settings, Run run, Path directory)
+            throws IOException {
+        var replay = settings.isPresent() ? REPLAY : run.result().replay();
+        var result = Changed.in(run.result(), "version", version, "replay", replay);
+        var scenario = scenario(seed, settings);
+        RunResults.write(scenario, new Run(result, run.remains()), directory);
+        Files.delete(directory.resolve("repro.txt")); // It names the working directory.
+        BuildManifest.of(Stream.of(scenario)).write(directory);
+        scenarios.write(settings, directory);
+    }
+
+    private Scenario scenario(long seed, Optional<? extends Map<String, String>> settings) {
+        return settings.map(it -> scenarios.searched().withSettings(it).scenario())
+                .orElseGet(() -> scenarios.searched().scenario().withSeed(seed).drawn());
+    }
+
+    /// Repeats and writes the first run of each group, unless its results lack nothing.
+    ///
+    /// @param remarks is told of a run that could not be repeated
+    public void complete(
+            SearchReport report, PassingRuns passing, LocalEngine engine, Consumer<String> remarks)
+            throws IOException {
+        for (var first : report.firstFailures().entrySet()) {
+            long seed = first.getValue();
+            var directory = FirstTimelines.directory(scenarios.directory(), seed);
+            if (!FirstTimelines.seeds(report).contains(seed)
+                    || passing.runs() == 0 && Files.exists(directory.resolve(Recorded.RESULT))) {
+                continue;
+            }
+            var settings = report.guided().map(it -> it.settings().get(seed));
+            var run =
+                    engine.run(
+                            scenario(seed, settings),
+                            new Run.Options(report.replay(seed), version));
+            var expected = report.summary().groups().get(first.getKey()).fingerprint();
+            if (run.filter(it -> it.result().fingerprint().equals(expected)).isPresent()) {
+                var result = run.get().result().comparedWith(passing);
+                write(seed, settings, new Run(result, run.get().remains()), directory);
+            } else if (run.isPresent()) {
+                remarks.accept(
+                        "faultline: seed %s diverged when it was rerun for its report"
+                                .formatted(seed));
+            }
+        }
+    }
+}

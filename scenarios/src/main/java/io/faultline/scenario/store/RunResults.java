@@ -1,0 +1,42 @@
+package io.faultline.scenario.store;
+
+import io.faultline.report.Report;
+import io.faultline.report.WholeFile;
+import io.faultline.scenario.FileText;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.log.HostLogs;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Writes the results directory of one run, which `replay`, `explain`, `logs` and `compare` read.
+public final class RunResults {
+
+    private RunResults() {}
+
+    /// @param scenario with its generated faults
+    public static void write(Scenario scenario, Run run, Path directory) throws IOException {
+        var result = run.result();
+        Files.createDirectories(directory);
+        Report.writeAll(
+                result,
+                directory,
+                List.of(
+                        () -> HostLogs.write(result.trace(), run.remains().diskLosses(), directory),
+                        () ->
+                                WholeFile.write(
+                                        directory.resolve(CampaignFolder.Kind.SEARCH.plan()),
+                                        FileText.into(directory, ScenarioWriter.write(scenario)))));
+        if (run.failure().isPresent()) {
+            var trace = new StringWriter();
+            run.failure().get().printStackTrace(new PrintWriter(trace));
+            WholeFile.write(directory.resolve("error.txt"), trace.toString());
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package io.faultline.scenario.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.Swarm;
+import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.campaign.MadeBy;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// From the failures of a search to their causes: groups, reports, `logs` and `compare`.
+class FailureCausesTest {
+
+    /// Fails in about a fifth of the runs, for one of two reasons, and logs harmless errors too.
+    private static final String STORE =
+            """
+            import java.util.Random;
+
+            class Store {
+                static Exception failure(String cause) {
+                    return new IllegalStateException(cause);
+                }
+
+                public static void main(String... causes) throws Exception {
+                    System.out.println("INFO starting with " + String.join(" and ", causes));
+                    Thread.sleep(3000);
+                    var random = new Random();
+                    System.out.println("ERROR peer " + random.nextInt(100) + " is unreachable");
+                    Thread.sleep(100);
+                    if (random.nextBoolean()) {
+                        System.out.println("WARN the disk is slow");
+                    }
+                    Thread.sleep(100);
+                    int draw = random.nextInt(10);
+                    if (draw < 2 && !causes[draw].equals("nothing")) {
+                        System.out.println("ERROR cannot recover");
+                        failure(causes[draw]).printStackTrace(System.out);
+                        Thread.sleep(100);
+                        System.out.println("an order is missing");
+                    }
+                }
+            }
+            """;
+
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: store
+            params: { first: torn page, second: stale epoch }
+            programs:
+              store: { main: Store.java, arguments: [$first, $second] }
+            phases: { chaos: 1s, quiet: 5s }
+            swarm: { faults: 1, kinds: [pause] }
+            expect: { observed: [{ printed: { line: /missing/ }, count: 0 }] }
+            """;
+
+    @TempDir private static Path folder;
+    private static Cli search;
+
+    @BeforeAll
+    static void searchWithTwoCauses() throws IOException {
+        search = search(project("project"), "two");
+    }
+
+    private static Path project(String name) throws IOException {
+        var project = Files.createDirectory(folder.resolve(name));
+        Files.writeString(project.resolve("Store.java"), STORE);
+        return Files.writeString(project.resolve("store.yaml"), SCENARIO);
+    }
+
+    private static Cli search(Path scenario, String out, String... options) {
+        var arguments =
+                new ArrayList<>(
+                        List.of(
+                                "search",
+                                "" + scenario,
+                                "--seeds=1..50",
+                                "--recheck=0%",
+                                "--jobs=1"));
+        arguments.add("--out=" + at(out));
+        arguments.addAll(List.of(options));
+        return Cli.run(arguments.toArray(String[]::new));
+    }
+
+    private static String at(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private static List<Fields> groups(String search) throws IOException {
+        var summary = Fields.read(Files.readString(Path.of(at(search), "summary.json")));
+        return summary.list("groups").stream().map(Fields.class::cast).toList();
+    }
+
+    private static Path failure(String search, Fields group) {
+        return Path.of(at(search), "failures", "seed-" + group.number("firstSeed"));
+    }
+
+    private static Path tornPage() throws IOException {
+        return groups("two").stream()
+                .filter(it -> it.fields("logLine").text("text").contains("torn page"))
+                .map(it -> failure("two", it))
+                .findAny()
+                .orElseThrow();
+    }
+
+    @Test
+    void twoCausesOfOneSymptomGiveTwoGroupsWithAReportEach() throws IOException {
+        var groups = groups("two");
+
+        assertThat(groups)
+                .extracting(it -> it.text("signature"))
+                .hasSize(2)
+                .containsOnly(groups.getFirst().text("signature"));
+        assertThat(groups)
+                .extracting(it -> it.fields("logLine").text("text"))
+                .containsExactlyInAnyOrder(
+                        "ERROR cannot recover\n    java.lang.IllegalStateException: torn page",
+                        "ERROR cannot recover\n    java.lang.IllegalStateException: stale epoch");
+        assertThat(search.out()).contains("group 1 of 2", "group 2 of 2", "in none of");
+        for (var group : groups) {
+            assertThat(failure("two", group).resolve("report.html"))
+                    .content()
+                    .contains("passing runs that have them too");
+        }
+    }
+
+    @Test
+    void oneCauseGivesOneGroup() throws IOException {
+        search(folder.resolve("project/store.yaml"), "one", "--set=second=torn page");
+
+        assertThat(groups("one")).hasSize(1);
+    }
+
+    @Test
+    void aFailureIsReportedBeforeItIsConfirmed() {
+        assertThat(search.err()).containsOnlyOnce("(not yet confirmed in a fresh JVM)");
+    }
+
+    @Test
+    void explainRanksByThePassingRunsOfTheSearch() throws IOException {
+        var seed = "--seed=" + groups("two").getFirst().number("firstSeed");
+        var lines = Cli.run("explain", at("two"), seed, "--out", at("explained")).out().lines();
+
+        assertThat(
+                        lines.dropWhile(it -> !it.startsWith("Suspicious"))
+                                .takeWhile(it -> !it.isEmpty()))
+                .noneMatch(it -> it.contains("unreachable"))
+                .element(1)
+                .asString()
+                .containsPattern("\\[0/\\d+] ERROR cannot recover");
+    }
+
+    @Test
+    void aFailureReplaysAfterItWasMovedAndItsProjectDeleted() throws IOException {
+        var scenario = project("doomed");
+        search(scenario, "guided", "--guided", "--stop-on=first");
+        var moved =
+                Files.move(failure("guided", groups("guided").getFirst()), folder.resolve("moved"));
+        var source = scenario.resolveSibling("Store.java");
+
+        Files.writeString(source, STORE.replace("an order is missing", "fixed"));
+        assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", at("live")).code())
+                .as("with the fix in the project")
+                .isZero();
+
+        Files.delete(source);
+        assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", at("copy")).code()).isOne();
+        assertThat(Cli.run("replay", "" + moved).out()).contains("as recorded");
+    }
+
+    @Test
+    void logsFiltersByLevelAndFoldsStackTraces() throws IOException {
+        var errors = Cli.run("logs", "" + tornPage(), "--level=error").out();
+        var folded = Cli.run("logs", "" + tornPage(), "--fold").out();
+
+        assertThat(errors)
+                .contains("begins: pause", "cannot recover", "torn page", "at Store.main")
+                .doesNotContain("INFO", "WARN", "missing");
+        assertThat(folded)
+                .contains("INFO starting", "missing")
+                .containsOnlyOnce("\tat ")
+                .containsPattern("at Store.failure.* more line");
+    }
+
+    @Test
+    void compareNamesTheFirstLineThatDiffersInMeaning() throws IOException {
+        var seed = "--seed=" + tornPage().getFileName().toString().replace("seed-", "");
+        Cli.run("run", at("project/store.yaml"), seed, "--set=first=nothing", "--out", at("fixed"));
+
+        var lines = Cli.run("compare", "" + tornPage(), at("fixed")).out().lines();
+
+        assertThat(lines.dropWhile(it -> !it.contains("Log lines of only one run")).skip(1))
+                .noneMatch(it -> it.contains("starting with"))
+                .first()
+                .asString()
+                .contains("base", "ERROR cannot recover");
+    }
+
+    @Test
+    void aSeedOfAReleasedSearchKeepsItsFaults() throws IOException {
+        var kinds = Swarm.CONNECTION_KINDS.toString();
+        search(
+                folder.resolve("project/store.yaml"),
+                "released",
+                "--set=programs.store.replicas=2",
+                "--set=swarm={ faults: 30, without: " + kinds + " }");
+        var plan = folder.resolve("released/scenario.resolved.yaml");
+        var stored = Files.readString(plan).replaceFirst("without:[^]]*dns-delay]?", "without: []");
+        Files.writeString(plan, MadeBy.read("0.1.0-SNAPSHOT+53b80d33de2c").into(stored));
+
+        assertThat(stored).doesNotContain("dns-delay");
+        for (int seed = 1; seed <= 6; seed++) {
+            assertThat(Cli.run("replay", at("released"), "--seed=" + seed).out())
+                    .contains("as recorded");
+        }
+    }
+}
