@@ -562,6 +562,71 @@ defects:
       ([ZOOKEEPER-2332](https://github.com/apache/zookeeper/pull/2141)).
     helped: Release 3.9.2 has the fix.
     settings: { release: 3.9.2 }
+  zookeeper-4409:
+    title: "ZooKeeper 3.9.2: a follower serves writes that it never logged"
+    system: Apache ZooKeeper, three servers
+    release: 3.9.2
+    date: November 2021
+    sources:
+      - https://github.com/apache/zookeeper/pull/1774
+      - https://github.com/apache/zookeeper/pull/2163
+    told: |
+      A follower loses its leader and closes the socket. Its `SyncThread` then fails to send an acknowledgement, and dies of a
+      `NullPointerException` (`SendAckRequestProcessor.java:67`). The report ends there, but the thread still had writes in
+      its queue. The follower has applied them in memory, so the next leader does not send them again. After its next
+      restart, it permanently lacks them.
+    scenario: zookeeper/sync-thread.yaml
+    verdict: no-acknowledged-write-lost
+    seed: 3
+    faults: |
+      - during: 1s..6s
+        pause: { nodes: [zk1] }
+      - during: 12s..13s
+        kill: { nodes: [zk1] }
+    explained: |
+      6.000s  fault 0 begins: pause of zk1
+      17.000s  fault 1 begins: kill of zk1
+      └─ 25.348s  no-acknowledged-write-lost  (also requires fault 0)
+    rare: |
+      The queue must hold writes when the socket is closed. The servers therefore batch their writes (`flushDelay`), and a
+      pause lets a backlog build up. A [guided search](../guide/failure-groups.md) finds it without an aimed fault.
+    helped: Release 3.9.3 has the fix.
+    settings: { release: 3.9.3 }
+  zookeeper-stale-memory:
+    title: "ZooKeeper 3.9.2: a new leader truncates writes that are in its own log"
+    system: Apache ZooKeeper, three servers
+    release: 3.9.2
+    sources:
+      - https://github.com/apache/zookeeper/pull/2111
+      - https://github.com/apache/zookeeper/pull/2188
+    told: |
+      Since the fix of [ZOOKEEPER-4785](zookeeper-4785.md), a joining follower logs the writes that it missed before it stores
+      the new epoch (`Learner.java:763-775`). It applies them only when the leader confirms that it is up to date. If the
+      leader dies in between, the follower does not reload its log, because its server was not yet running
+      (`ZooKeeperServer.java:936`). Its new epoch wins the next election, and it tells the other servers to truncate their
+      logs to its stale memory.
+    scenario: zookeeper/stale-memory.yaml
+    verdict: no-acknowledged-write-lost
+    seed: 1
+    faults: |
+      - during: 0s..6s
+        kill: { nodes: [zk2] }
+      - during: 3s..10s
+        kill: { nodes: [zk1] }
+      - after: { printed: { line: /Sent NEWLEADER ack/ }, by: zk2 }
+        for: 10s
+        kill: { nodes: [zk3] }
+    explained: |
+      5.000s  fault 0 begins: kill of zk2
+      8.000s  fault 1 begins: kill of zk1
+      11.204s  fault 2 begins: kill of zk3
+      └─ 30.103s  no-acknowledged-write-lost  (also requires fault 0 and fault 1)
+    rare: The leader must die within one round trip of the follower's acknowledgement, while the third server is down.
+    helped: |
+      Release 3.9.3 applies committed writes before it stores the epoch (ZOOKEEPER-4394). It does not add them to its list of
+      recent writes, though, so half of the seeds still lose writes through [ZOOKEEPER-4925](zookeeper-4925.md). Release
+      3.9.6 has both fixes.
+    settings: { release: 3.9.6 }
   curator-696:
     title: "Curator 5.5.0: two clients are leader without noticing"
     system: Apache Curator's LeaderLatch, three clients and three ZooKeeper servers

@@ -1,0 +1,53 @@
+apiVersion: faultline/v2
+name: zookeeper-stale-memory
+about: the leader dies just after a follower has caught up; does the next leader have every write?
+params: { release: 3.9.2 }
+programs:
+  libraries:
+    - org.slf4j:slf4j-simple:2.0.17
+    - org.apache.zookeeper:zookeeper:$release
+    - io.dropwizard.metrics:metrics-core:4.2.40
+    - org.xerial.snappy:snappy-java:1.1.10.5
+  zk1:
+    main: org.apache.zookeeper.server.quorum.QuorumPeerMain
+    arguments: [zoo.cfg]
+    properties:
+      zookeeper.preAllocSize: 64
+    files:
+      data/myid: 1
+      zoo.cfg: |
+        tickTime=500
+        initLimit=10
+        syncLimit=5
+        dataDir=/data
+        clientPort=2181
+        admin.enableServer=false
+        server.1=zk1:2888:3888
+        server.2=zk2:2888:3888
+        server.3=zk3:2888:3888
+  zk2: { like: zk1, files: { data/myid: 2 } }
+  zk3: { like: zk1, files: { data/myid: 3 } }
+  writer:
+    main: Writer.java
+    arguments: ["zk1:2181,zk2:2181,zk3:2181"]
+    properties: { org.slf4j.simpleLogger.defaultLogLevel: "off" }
+  reader:
+    like: writer
+    main: Reader.java
+    arguments: ["zk1:2181", "zk2:2181", "zk3:2181"]
+    starts: 25s
+roles: { leader: { listensOn: 2888 } }
+phases: { warmup: 5s, chaos: 20s, quiet: 15s }
+faults:
+  # zk2 misses writes that zk1 and the leader zk3 acknowledge.
+  - during: 0s..6s
+    kill: { nodes: [zk2] }
+  # zk1 misses the next epoch.
+  - during: 3s..10s
+    kill: { nodes: [zk1] }
+  # zk2 has logged the missing writes and the new epoch, but has not applied the writes.
+  - after: { printed: { line: /Sent NEWLEADER ack/ }, by: zk2 }
+    for: 10s
+    kill: { nodes: [zk3] }
+expect:
+  always: [no-acknowledged-write-lost]

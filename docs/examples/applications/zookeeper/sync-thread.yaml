@@ -1,0 +1,50 @@
+apiVersion: faultline/v2
+name: zookeeper-sync-thread
+about: a follower loses its leader while it has writes to log, and later restarts; does it have every write?
+params: { release: 3.9.2 }
+programs:
+  libraries:
+    - org.slf4j:slf4j-simple:2.0.17
+    - org.apache.zookeeper:zookeeper:$release
+    - io.dropwizard.metrics:metrics-core:4.2.40
+    - org.xerial.snappy:snappy-java:1.1.10.5
+  zk1:
+    main: org.apache.zookeeper.server.quorum.QuorumPeerMain
+    arguments: [zoo.cfg]
+    properties:
+      zookeeper.preAllocSize: 64
+      zookeeper.flushDelay: 400
+    files:
+      data/myid: 1
+      zoo.cfg: |
+        tickTime=500
+        initLimit=10
+        syncLimit=5
+        dataDir=/data
+        clientPort=2181
+        admin.enableServer=false
+        server.1=zk1:2888:3888
+        server.2=zk2:2888:3888
+        server.3=zk3:2888:3888
+  zk2: { like: zk1, files: { data/myid: 2 } }
+  zk3: { like: zk1, files: { data/myid: 3 } }
+  writer:
+    main: Writer.java
+    arguments: ["zk1:2181,zk2:2181,zk3:2181"]
+    properties: { org.slf4j.simpleLogger.defaultLogLevel: "off" }
+  reader:
+    like: writer
+    main: Reader.java
+    arguments: ["zk1:2181", "zk2:2181", "zk3:2181"]
+    starts: 20s
+roles: { leader: { listensOn: 2888 } }
+phases: { warmup: 5s, chaos: 15s, quiet: 15s }
+faults:
+  # On resuming, zk1 receives a backlog of writes, and finds that the leader has dropped it.
+  - during: 1s..6s
+    pause: { nodes: [zk1] }
+  # It now serves these writes from memory. A restart shows that they are not in its log.
+  - during: 12s..13s
+    kill: { nodes: [zk1] }
+expect:
+  always: [no-acknowledged-write-lost]
