@@ -58,7 +58,8 @@ class KnownDefectsTest {
                         + scenario
                         + " --out "
                         + out;
-        assertThat(Cli.run(command.split(" ")).code()).isEqualTo(code);
+        var result = Cli.run(command.split(" "));
+        assertThat(result.code()).as(result.out()).isEqualTo(code);
     }
 
     /// The defect that is quickest to reproduce.
