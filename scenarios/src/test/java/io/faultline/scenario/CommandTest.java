@@ -149,7 +149,7 @@ class CommandTest {
                     { command: [no-such-program] }                   | is not on the PATH; install it
                     { command: [./missing] }                         | build it
                     { command: [./app.py] }                          | chmod +x
-                    { command: [python3 app.py] }                    | each word of the command
+                    { command: [python3 app.py] }                    | each word as a separate
                     { command: [] }                                  | must name a program
                     { command: [ls], arguments: [a] }                | includes its arguments
                     { command: [ls], directory: absent }             | no such directory

@@ -133,6 +133,15 @@ class FailureCausesTest {
     }
 
     @Test
+    void theLogsAreStoredInTheDocumentedFields() throws IOException {
+        var run = Fields.read(Files.readAllLines(folder.resolve("two/runs.ndjson")).getFirst());
+
+        assertThat(run.fields("log").values()).containsOnlyKeys("templates", "suspects");
+        assertThat(groups("two").getFirst().fields("logLine").values())
+                .containsOnlyKeys("text", "passingRunsWithIt", "passingRuns");
+    }
+
+    @Test
     void oneCauseGivesOneGroup() throws IOException {
         search(folder.resolve("project/store.yaml"), "one", "--set=second=torn page");
 

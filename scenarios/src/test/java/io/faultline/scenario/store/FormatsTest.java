@@ -100,6 +100,10 @@ class FormatsTest {
         }
         // Only a search of programs has these; BaselineTest checks them.
         documented.stream().filter(row -> row.startsWith("withoutFaults.")).forEach(found::add);
+        // Only a search of programs has these; FailureCausesTest checks them.
+        documented.stream()
+                .filter(List.of("log.*", "groups[].logLine.*")::contains)
+                .forEach(found::add);
         // Only a guided search has these; GuidedSearchTest checks them.
         documented.stream()
                 .filter(row -> row.startsWith("guid") || "groups[].scenario".equals(row))
