@@ -24,6 +24,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -40,6 +42,21 @@ final class SetupRun {
     ///
     /// @param root the real directory that is the host's root; its name is the host's
     static Optional<String> failure(NativeCommand command, Path root) {
+        // Callers hold monitors. When a continuation yields, the JVM moves the monitors of its
+        // thread into it, and a thread that contends for one of them may then wait forever.
+        try {
+            return CompletableFuture.supplyAsync(
+                            () -> run(command, root), Thread.ofPlatform().name("setup")::start)
+                    .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw e;
+        }
+    }
+
+    private static Optional<String> run(NativeCommand command, Path root) {
         var host = new NodeId(root.getFileName().toString());
         var spec = new NativeSpec(host, new NativeLaunch(command), root);
         var simulation = new Simulation(0);
