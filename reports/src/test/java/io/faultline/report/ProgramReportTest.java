@@ -180,8 +180,7 @@ class ProgramReportTest {
                     tab.drag(".axis > svg", 0.7, 0.9);
                     assertThat(shown(tab, "")).hasSize(2);
                     tab.click(".evidence time a");
-                    assertThat(shown(tab, ".current"))
-                            .containsExactly("call 1: add orders order-1");
+                    assertThat(shown(tab, ".current")).containsExactly("WARN retry 1 took 200 ms");
                     choose(tab, "host", "b");
                     assertThat(shown(tab, "")).hasSize(4);
                     choose(tab, "level", "2");
