@@ -9,6 +9,7 @@ import io.faultline.scenario.program.CacheEntry;
 import io.faultline.scenario.program.InputCopies;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -96,7 +97,7 @@ public final class FirstTimelines {
         }
         try {
             writer.write(record, run, Files.createDirectories(directory(folder, record.seed())));
-        } catch (IOException _) {
+        } catch (IOException | UncheckedIOException _) {
             // The search goes on without it. If nothing can be written there, its results say so.
         }
     }

@@ -4,12 +4,14 @@ import io.faultline.model.Changed;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.search.FirstTimelines;
 import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.scenario.search.SearchReport;
+import io.faultline.scenario.worker.LostJvmException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,10 +70,18 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
                 continue;
             }
             var settings = report.guided().map(it -> it.settings().get(seed));
-            var run =
-                    engine.run(
-                            scenario(seed, settings),
-                            new Run.Options(report.replay(seed), version));
+            Optional<Run> run;
+            try {
+                run =
+                        engine.run(
+                                scenario(seed, settings),
+                                new Run.Options(report.replay(seed), version));
+            } catch (LostJvmException | ScenarioException e) { // The summary must still be written.
+                remarks.accept(
+                        "faultline: cannot rerun seed %s for its report: %s"
+                                .formatted(seed, e.getMessage()));
+                continue;
+            }
             var expected = report.summary().groups().get(first.getKey()).fingerprint();
             if (run.filter(it -> it.result().fingerprint().equals(expected)).isPresent()) {
                 var result = run.get().result().comparedWith(passing);
