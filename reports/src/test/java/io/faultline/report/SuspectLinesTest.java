@@ -71,6 +71,20 @@ class SuspectLinesTest {
     }
 
     @Test
+    void theRootCauseOfAPythonTracebackFollowsItsFrames() {
+        var trace =
+                withFault()
+                        .print(2000, "db", "ERROR: checkpoint failed")
+                        .print(2000, "db", "Traceback (most recent call last):")
+                        .print(2000, "db", "  File \"app.py\", line 3, in main")
+                        .print(2000, "db", "OperationalError: FATAL: starting up");
+
+        assertThat(ranked(trace, new PassingRuns()))
+                .containsExactly(
+                        "ERROR: checkpoint failed\n    OperationalError: FATAL: starting up");
+    }
+
+    @Test
     void withoutPassingRunsBrokenConnectionsComeLast() {
         var trace =
                 withFault()

@@ -24,6 +24,11 @@ final class LogRecords implements Consumer<LogLine> {
                     .hashCode();
         }
 
+        /// Python prints an exception after its frames.
+        boolean awaitsException() {
+            return rootCause.orElse(message.text()).startsWith(LogClassifier.TRACEBACK);
+        }
+
         Evidence.Line line() {
             var line = message.message(0);
             return rootCause
@@ -46,12 +51,13 @@ final class LogRecords implements Consumer<LogLine> {
             return;
         }
         var record = open.get(line.host());
-        if (record == null || !continues(record.message(), line)) {
+        if (record == null || !record.awaitsException() && !continues(record.message(), line)) {
             Optional.ofNullable(open.put(line.host(), new LogRecord(line, Optional.empty())))
                     .ifPresent(reader);
         } else if (line.text().startsWith(CAUSE)) {
             setCause(record, line.text().substring(CAUSE.length()));
-        } else if (line.source() == Source.OUTPUT && line.isProblem()) {
+        } else if (line.source() == Source.OUTPUT
+                && (line.isProblem() || record.awaitsException())) {
             setCause(record, line.text());
         }
     }
@@ -65,9 +71,7 @@ final class LogRecords implements Consumer<LogLine> {
         return line.source() == Source.CONTINUATION
                 || line.time().nanos() - message.time().nanos() <= LogClassifier.SAME_RECORD
                         && LogLevel.namedIn(line.text()).isEmpty()
-                        && (LogLevel.namedIn(message.text()).isPresent()
-                                || message.text().startsWith(LogClassifier.TRACEBACK)
-                                        && line.isProblem());
+                        && LogLevel.namedIn(message.text()).isPresent();
     }
 
     /// Passes on the last record of each host.

@@ -37,10 +37,16 @@ public final class PassingRuns {
         return (count(template) + 1.0) / (runs + 2);
     }
 
+    /// How many templates a further passing run is expected to have that none had before, by the
+    /// Good-Turing estimate.
+    public synchronized double novelty() {
+        return singletons / (runs + 2.0);
+    }
+
     /// A message that is no warning is discounted by the number of templates that occurred only
     /// once. If that is high, messages contain variable words, and an unseen one means nothing.
     synchronized double rarity(SuspectLine suspect) {
-        double novelty = suspect.isProblem() ? 0 : singletons / (runs + 2.0);
+        double novelty = suspect.isProblem() ? 0 : novelty();
         return Math.max(0, -StrictMath.log(frequency(suspect.template()) + novelty));
     }
 }

@@ -120,7 +120,10 @@ final class FailureGroups {
                 voters.merge(template, 1, Integer::sum);
             });
         }
+        // While passing runs still bring new lines, so does any failing run.
+        double fewestVoters = passing.novelty() + 0.5;
         return votes.keySet().stream()
+                .filter(template -> voters.get(template) >= fewestVoters)
                 .filter(template -> isEvidence(template, (double) voters.get(template) / all))
                 .max(Comparator.comparingDouble(votes::get));
     }

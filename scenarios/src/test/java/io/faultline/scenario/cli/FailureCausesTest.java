@@ -29,6 +29,10 @@ class FailureCausesTest {
                     return new IllegalStateException(cause);
                 }
 
+                static String name(Random random) {
+                    return new String(random.ints(8, 'g', 'z').toArray(), 0, 8);
+                }
+
                 public static void main(String... causes) throws Exception {
                     System.out.println("INFO starting with " + String.join(" and ", causes));
                     Thread.sleep(3000);
@@ -39,8 +43,13 @@ class FailureCausesTest {
                         System.out.println("WARN the disk is slow");
                     }
                     Thread.sleep(100);
+                    if (causes[0].equals("anything")) {
+                        System.out.println("ERROR user " + name(random) + " is unknown");
+                    }
                     int draw = random.nextInt(10);
-                    if (draw < 2 && !causes[draw].equals("nothing")) {
+                    if (draw < 2 && causes[0].equals("anything")) {
+                        System.out.println("an order is missing");
+                    } else if (draw < 2 && !causes[draw].equals("nothing")) {
                         System.out.println("ERROR cannot recover");
                         failure(causes[draw]).printStackTrace(System.out);
                         Thread.sleep(100);
@@ -146,6 +155,13 @@ class FailureCausesTest {
         search(folder.resolve("project/store.yaml"), "one", "--set=second=torn page");
 
         assertThat(groups("one")).hasSize(1);
+    }
+
+    @Test
+    void errorsThatDifferInEveryRunDivideNoFailures() throws IOException {
+        search(folder.resolve("project/store.yaml"), "noisy", "--set=first=anything");
+
+        assertThat(groups("noisy")).singleElement().matches(it -> it.number("count") > 3);
     }
 
     @Test
