@@ -144,7 +144,7 @@ public final class InputCopies {
         private static boolean isGenerated(Path directory) {
             return directory.endsWith(".git")
                     || directory.endsWith(".gradle")
-                    || UnwatchedFiles.hasResults(directory)
+                    || ProjectView.holdsResults(directory)
                     || isOutput(directory, "target", "pom.xml")
                     || isOutput(directory, "build", "build.gradle")
                     || isOutput(directory, "build", "build.gradle.kts");

@@ -102,7 +102,7 @@ final class ProjectView {
     }
 
     /// A compiler may also write to `out`, so that counts only if it has nothing else.
-    private static boolean holdsResults(Path directory) {
+    static boolean holdsResults(Path directory) {
         return UnwatchedFiles.hasResults(directory)
                 || Files.exists(directory.resolve(".lock")) && directory.toFile().list().length == 1
                 || directory.endsWith("out") && hasOnlyResults(directory);
