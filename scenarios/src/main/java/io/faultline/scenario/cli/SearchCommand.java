@@ -253,7 +253,11 @@ final class SearchCommand implements Callable<Integer> {
                     timelines.keep(found);
                     files.write(found);
                     if (hasPrograms && !here.isInterrupted()) {
-                        failures.complete(found, search.passingRuns(), here, progress::hint);
+                        failures.complete(
+                                found,
+                                search.passingRuns(),
+                                here,
+                                spec.commandLine().getErr()::println);
                     }
                     return write(found, here, folder);
                 });
