@@ -115,7 +115,7 @@ plans:
     faults: |
       - { during: 4s..6s, address-change: { nodes: [kafka] } }
 
-  # Nobody resets the old connection, so Lettuce keeps it until TCP gives up.
+  # The old connection is half-open, so Lettuce keeps it until the TCP retransmission timeout.
   lettuce-2082:
     seed: 1
     faults: |

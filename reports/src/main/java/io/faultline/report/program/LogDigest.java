@@ -15,7 +15,7 @@ import java.util.Map;
 /// exception.
 public final class LogDigest {
 
-    /// Further templates are dropped; a log with so many has variable words without digits.
+    /// The maximum number of templates. It bounds memory if log parameters contain no digits.
     private static final int DISTINCT = 10_000;
 
     /// The lines with one template.

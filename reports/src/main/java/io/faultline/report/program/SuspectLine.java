@@ -9,8 +9,8 @@ import java.util.List;
 /// A log record of a failing run that may show the cause.
 ///
 /// @param template identifies records of its kind in all runs
-/// @param weight how relevant it is by the evidence of its own run; 100 for an error of the failing
-///   host after the operation that failed
+/// @param weight its prior score, from the failing run alone; 100 is an error that the failing host
+///   logged after the failed operation began
 /// @param isProblem whether it is a warning or an error
 public record SuspectLine(int template, int weight, boolean isProblem, Line line) {
 
@@ -23,14 +23,19 @@ public record SuspectLine(int template, int weight, boolean isProblem, Line line
     /// frequent, only the first is kept: passing runs cannot tell them apart.
     public static List<SuspectLine> ranked(List<SuspectLine> all, PassingRuns passing, int limit) {
         var ranked = new ArrayList<SuspectLine>();
-        all.stream()
-                .filter(it -> it.score(passing) > 0)
-                .sorted(
-                        Comparator.comparingDouble((SuspectLine it) -> -it.score(passing))
-                                .thenComparingInt(it -> it.line.entry()))
-                .takeWhile(_ -> ranked.size() < limit)
-                .filter(it -> ranked.stream().noneMatch(other -> it.repeats(other, passing)))
-                .forEachOrdered(ranked::add);
+        var candidates =
+                all.stream()
+                        .filter(it -> it.score(passing) > 0)
+                        .sorted(
+                                Comparator.comparingDouble((SuspectLine it) -> -it.score(passing))
+                                        .thenComparingInt(it -> it.line.entry()))
+                        .toList();
+        for (var candidate : candidates) {
+            if (ranked.size() < limit
+                    && ranked.stream().noneMatch(it -> candidate.repeats(it, passing))) {
+                ranked.add(candidate);
+            }
+        }
         return ranked;
     }
 

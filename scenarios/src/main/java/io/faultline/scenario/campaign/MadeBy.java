@@ -21,6 +21,9 @@ public record MadeBy(List<String> versions) {
     private static final List<String> RELEASES =
             List.of("0.1.0-SNAPSHOT+16ee1b4205b0", "0.1.0-SNAPSHOT+53b80d33de2c");
 
+    /// The releases up to 53b80d3. Later ones do not belong here.
+    private static final List<String> BEFORE_CONNECTION_FAULTS = RELEASES.subList(0, 2);
+
     private static final String AND = ", ";
 
     public MadeBy {
@@ -82,7 +85,7 @@ public record MadeBy(List<String> versions) {
     /// Whether they precede the faults of connections and DNS in the default swarm of programs.
     public boolean precedeConnectionFaults() {
         return versions.stream()
-                .allMatch(it -> !namesCommit(it) || RELEASES.subList(0, 2).contains(it));
+                .allMatch(it -> !namesCommit(it) || BEFORE_CONNECTION_FAULTS.contains(it));
     }
 
     private static boolean namesCommit(String version) {

@@ -47,7 +47,7 @@ public final class Comparison {
     private final Set<Figure> shown;
     private final SequencedMap<ChangeCondition, Answer> conditions = new LinkedHashMap<>();
     private final boolean isDefault;
-    private Optional<LogComparison> logs = Optional.empty();
+    private final Optional<LogComparison> logs;
 
     /// What came of a comparison, the most important first.
     enum Outcome {
@@ -80,7 +80,9 @@ public final class Comparison {
             Pairing pairing,
             List<Difference> differences,
             List<ChangeCondition> asked,
-            boolean isRun) {
+            boolean isRun,
+            Optional<LogComparison> logs) {
+        this.logs = logs;
         this.pairing = pairing;
         this.differences = differences;
         this.shown = shown(differences);
@@ -144,15 +146,16 @@ public final class Comparison {
                         .map(pairing::difference)
                         .filter(difference -> difference.pairs() > 0)
                         .toList();
-        var comparison = new Comparison(pairing, differences, asked, first.made() == Made.RUN);
-        if (first.made() == Made.RUN && !pairing.isIdentical() && hasPrograms(first)) {
-            try {
-                comparison.logs = LogComparison.of(before, after);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        boolean isRun = first.made() == Made.RUN;
+        try {
+            var logs =
+                    isRun && !pairing.isIdentical() && hasPrograms(first)
+                            ? LogComparison.of(before, after)
+                            : Optional.<LogComparison>empty();
+            return new Comparison(pairing, differences, asked, isRun, logs);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return comparison;
     }
 
     private static boolean hasPrograms(StoredRuns run) {

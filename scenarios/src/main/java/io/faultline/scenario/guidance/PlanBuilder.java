@@ -6,6 +6,7 @@ import io.faultline.kernel.random.Uniform;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Fault;
+import io.faultline.scenario.After;
 import io.faultline.scenario.During;
 import io.faultline.scenario.Every;
 import io.faultline.scenario.FaultSampler;
@@ -62,7 +63,6 @@ final class PlanBuilder {
     private final List<PlannedFault> faults = new ArrayList<>();
 
     private final TimedFaults strikes;
-    private PlannedFault finalRestart;
 
     /// @param earliest no timed fault starts before this
     /// @param pace from 0 for the fastest tempo to 1 for the slowest
@@ -117,11 +117,7 @@ final class PlanBuilder {
             return false;
         }
         return fault(victims, lethalKinds())
-                .map(it -> new PlannedFault(new During(span(start, chaos)), it))
-                .map(it -> {
-                    finalRestart = it;
-                    return faults.add(it);
-                })
+                .map(it -> faults.add(new PlannedFault(new During(span(start, chaos)), it)))
                 .isPresent();
     }
 
@@ -155,7 +151,9 @@ final class PlanBuilder {
     ///
     /// @return the load that it adds, in milliseconds of one host's outage
     private double addTimed(long start, long length, int repeats) {
-        boolean isFirst = faults.stream().allMatch(it -> it.equals(finalRestart));
+        boolean isFirst =
+                strikes.all().isEmpty()
+                        && faults.stream().noneMatch(it -> it.schedule() instanceof After);
         var victims = victims(start, start + length);
         if (victims.isEmpty()) {
             return 0;
