@@ -13,13 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Divides the failures of programs that share a signature by their likely cause.
 ///
 /// Each failing run nominates its highest-ranked [SuspectLine]s. The one with the most votes that
 /// is also much rarer in passing runs forms a group with the runs that nominated it, and the vote
-/// is repeated among the others. Runs that are left over form a group without a log line.
+/// is repeated among the others. Runs that are left over form the last group. If they share a rare
+/// line that the others mostly lack, that line names the group, and other runs that have it join
+/// the group if their logs are more similar to its logs. This separates causes that can end in the
+/// same error.
 final class FailureGroups {
 
     private static final int MAX_GROUPS = 8;
@@ -38,6 +43,12 @@ final class FailureGroups {
     /// a few have any rare line by chance.
     private static final double MIN_SUPPORT = 0.05;
 
+    /// A coincidence is no evidence if it is expected this often in a search.
+    private static final double CHANCE = 0.5;
+
+    /// A run's log is compared with those of at most this many runs of a group.
+    private static final int SAMPLE = 20;
+
     /// Failures with one likely cause.
     ///
     /// @param seeds in ascending order
@@ -48,7 +59,9 @@ final class FailureGroups {
     private record Failure(Summary.Group run, List<SuspectLine> suspects) {}
 
     /// @param votes by template; the best suspect has 1
-    private record Ballot(Failure failure, Map<Integer, Double> votes) {}
+    /// @param templates of all its suspects, whether nominated or not
+    private record Ballot(
+            Failure failure, Map<Integer, Double> votes, SortedSet<Integer> templates) {}
 
     private final PassingRuns passing = new PassingRuns();
     private final SortedMap<String, List<Failure>> failures = new TreeMap<>();
@@ -77,21 +90,36 @@ final class FailureGroups {
 
     private List<Group> divide(List<Failure> runs) {
         var left = new ArrayList<>(runs.stream().map(this::ballot).toList());
-        var groups = new ArrayList<Group>();
-        while (groups.size() < MAX_GROUPS - 1) {
+        left.sort(Comparator.comparingLong(it -> it.failure.run.seed()));
+        var elected = new LinkedHashMap<Integer, List<Ballot>>();
+        while (elected.size() < MAX_GROUPS - 1) {
             var winner = winner(left, runs.size());
             if (winner.isEmpty()) {
                 break;
             }
             int template = winner.get();
-            groups.add(
-                    group(
-                            left.stream().filter(it -> it.votes.containsKey(template)).toList(),
-                            winner));
+            elected.put(
+                    template, left.stream().filter(it -> it.votes.containsKey(template)).toList());
             left.removeIf(it -> it.votes.containsKey(template));
         }
-        if (!left.isEmpty()) {
-            groups.add(group(left, Optional.empty()));
+        var groups = new ArrayList<Group>();
+        var shared = sharedLine(left, elected.values().stream().flatMap(List::stream).toList());
+        var last = new ArrayList<>(left);
+        elected.forEach((template, members) -> {
+            var staying = new ArrayList<Ballot>();
+            for (var ballot : members) {
+                boolean moves =
+                        shared.filter(ballot.templates::contains).isPresent()
+                                && members.size() > 1
+                                && similarity(ballot, left) > similarity(ballot, members);
+                (moves ? last : staying).add(ballot);
+            }
+            if (!staying.isEmpty()) {
+                groups.add(group(staying, Optional.of(template)));
+            }
+        });
+        if (!last.isEmpty()) {
+            groups.add(group(last, shared));
         }
         groups.sort(
                 Comparator.comparingInt((Group it) -> -it.seeds().size())
@@ -108,7 +136,9 @@ final class FailureGroups {
                 votes.put(suspect.template(), vote);
             }
         }
-        return new Ballot(failure, votes);
+        var templates = new TreeSet<Integer>();
+        failure.suspects.forEach(it -> templates.add(it.template()));
+        return new Ballot(failure, votes, templates);
     }
 
     private Optional<Integer> winner(List<Ballot> ballots, int all) {
@@ -121,7 +151,10 @@ final class FailureGroups {
             });
         }
         // While passing runs still bring new lines, so does any failing run.
-        double fewestVoters = passing.novelty() + 0.5;
+        double fewestVoters =
+                Math.max(
+                        passing.novelty() + CHANCE,
+                        passing.novelty() * ballots.size() > CHANCE ? 2 : 1);
         return votes.keySet().stream()
                 .filter(template -> voters.get(template) >= fewestVoters)
                 .filter(template -> isEvidence(template, (double) voters.get(template) / all))
@@ -133,6 +166,51 @@ final class FailureGroups {
         return frequency <= MAX_FREQUENCY
                 && support >= MIN_LIFT * frequency
                 && (support >= MIN_SUPPORT || passing.count(template) == 0);
+    }
+
+    /// The rarest line that all left-over runs have and most elected ones lack, unless so many runs
+    /// would share one of their lines by chance.
+    private Optional<Integer> sharedLine(List<Ballot> left, List<Ballot> elected) {
+        if (left.size() < 2) {
+            return Optional.empty();
+        }
+        var candidates = left.getFirst().templates;
+        return candidates.stream()
+                .filter(it -> count(it, left) == left.size())
+                .filter(it -> 2 * count(it, elected) < elected.size())
+                .filter(it -> passing.frequency(it) <= MAX_FREQUENCY)
+                .min(Comparator.comparingDouble(passing::frequency))
+                .filter(it ->
+                        StrictMath.pow(passing.frequency(it), left.size()) * candidates.size()
+                                < CHANCE);
+    }
+
+    private static long count(int template, List<Ballot> ballots) {
+        return ballots.stream().filter(it -> it.templates.contains(template)).count();
+    }
+
+    /// The mean similarity of a run's log to those of the other runs of a group.
+    private double similarity(Ballot ballot, List<Ballot> group) {
+        return group.stream()
+                .filter(it -> it.failure.run.seed() != ballot.failure.run.seed())
+                .limit(SAMPLE)
+                .mapToDouble(it -> jaccardIndex(ballot.templates, it.templates))
+                .average()
+                .orElseThrow();
+    }
+
+    /// Each template is weighted by its rarity in passing runs.
+    private double jaccardIndex(SortedSet<Integer> first, SortedSet<Integer> second) {
+        var union = new TreeSet<>(first);
+        union.addAll(second);
+        double common = 0;
+        double all = 0;
+        for (int template : union) {
+            double rarity = -StrictMath.log(passing.frequency(template));
+            all += rarity;
+            common += first.contains(template) && second.contains(template) ? rarity : 0;
+        }
+        return common / all;
     }
 
     private Group group(List<Ballot> ballots, Optional<Integer> template) {
