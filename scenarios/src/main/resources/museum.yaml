@@ -782,3 +782,28 @@ defects:
     helped: |
       Version 2.0.0.Beta1, which was not tested, adds the fsync. As a control, the members are killed without losing power.
     settings: { swarm.kinds: "[kill]" }
+  activemq-own-lock:
+    title: "ActiveMQ 6.3.3: after a disk error at start-up, a broker waits for its own lock"
+    system: ActiveMQ Classic, one broker with KahaDB
+    release: 6.3.3
+    sources:
+      - https://github.com/apache/activemq/blob/activemq-6.3.1/activemq-broker/src/main/java/org/apache/activemq/util/LockFile.java
+    told: |
+      A starting broker locks a file, and then writes and syncs a timestamp in it (`LockFile.java:87-88` in 6.3.1). If that
+      fails, it keeps the lock (`LockFile.java:105`), but logs that another server has it. Every further attempt finds the lock
+      held by its own JVM (`LockFile.java:69`), so the broker never starts, and a standby cannot take over until it is killed.
+      This also happens with two ordinary JVMs on a file system that is full when the first one starts.
+    scenario: activemq/own-lock.yaml
+    verdict: "printed {line: stored a message} between 53.000s and 63.000s"
+    seed: 11
+    faults: |
+      - during: 1900ms..4400ms
+        disk-error: { nodes: [broker] }
+    explained: |
+      4.900s  fault 0 begins: disk-error of broker
+      └─ 63.000s  printed {line: stored a message} between 53.000s and 63.000s
+    rare: The disk must fail while the broker starts. That is likely if the same disk error has just stopped it.
+    helped: |
+      No release up to 6.3.3 has a fix. With the locker's `failIfLocked`, which rules out a standby, the broker exits and can be
+      restarted.
+    settings: { failIfLocked: "true" }
