@@ -6,6 +6,7 @@ import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.Swarm;
+import io.faultline.scenario.shrink.ShrinkReport;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignFolder;
 import io.faultline.scenario.store.Recorded;
@@ -111,9 +112,7 @@ final class RunSource {
                 .map(this::recorded)
                 .orElseGet(() -> {
                     if (new File(source.name()).isDirectory()) {
-                        throw ScenarioException.missing(
-                                source.name(),
-                                "this directory contains no results of a run or search");
+                        throw noResultsIn(Path.of(source.name()));
                     }
                     var scenario = source.read();
                     return new Meant(
@@ -122,6 +121,14 @@ final class RunSource {
                             "./faultline run " + source.arguments(),
                             false);
                 });
+    }
+
+    private ScenarioException noResultsIn(Path directory) {
+        var shrunk = directory.resolve(ShrinkReport.SCENARIO_FILE);
+        return ScenarioException.missing(
+                source.name(),
+                "this directory contains no results of a run or search"
+                        + (Files.exists(shrunk) ? "; name the shrunk scenario, " + shrunk : ""));
     }
 
     private Meant recorded(Recorded run) {

@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
 /// @param shrunk what came of it
 public record ShrinkReport(Shrink.Shrunk shrunk) {
 
+    /// The name of the file with the shrunk scenario.
+    public static final String SCENARIO_FILE = "shrunk.yaml";
+
     private static final String VIRTUAL_TIME = "virtual time";
     private static final List<String> LINE = List.of("faults", "partitions", VIRTUAL_TIME);
 
@@ -52,7 +55,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
     /// @return the scenario file
     public Path write(Path folder) throws IOException {
         Files.createDirectories(folder);
-        var file = folder.resolve("shrunk.yaml");
+        var file = folder.resolve(SCENARIO_FILE);
         WholeFile.write(file, yaml(folder));
         WholeFile.write(folder.resolve(testName() + ".java"), test());
         WholeFile.write(folder.resolve("shrunk.txt"), text());

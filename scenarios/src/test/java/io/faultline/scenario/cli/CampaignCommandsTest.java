@@ -812,6 +812,23 @@ class CampaignCommandsTest {
         assertThat(json).contains("\"complete\": true").contains("\"signature\"");
     }
 
+    @Test
+    void theFirstRunOfShrinkCountsAgainstItsBudget() {
+        var shrink =
+                Cli.run("shrink", file, "--seed=1", "--budget=1ns", "--json", "--out", out("late"));
+        assertThat(shrink.code()).isZero();
+        assertThat(shrink.out()).contains("\"complete\": false").contains("\"runs\": 1,");
+    }
+
+    @Test
+    void explainNamesTheShrunkScenarioWhenItIsGivenItsDirectory() {
+        assertThat(Cli.run("shrink", file, "--seed=1", "--out", out("shrunk")).code()).isZero();
+        var explain = Cli.run("explain", out("shrunk"));
+        assertThat(explain.code()).isEqualTo(66);
+        assertThat(explain.err())
+                .contains("name the shrunk scenario, " + folder.resolve("shrunk/shrunk.yaml"));
+    }
+
     /// As whoever finds it would: compiled as it is, and run.
     @Test
     void theTestThatIsWrittenForAFailureCompilesAndPasses() throws Exception {
