@@ -4,6 +4,7 @@ import io.faultline.model.Changed;
 import io.faultline.report.HtmlReport;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.program.CacheEntry;
 import io.faultline.scenario.program.InputCopies;
@@ -129,8 +130,12 @@ public final class FirstTimelines {
         }
     }
 
-    /// Deletes those that are not among the first after all.
+    /// Deletes the pages that are not among the first after all. An interrupted search keeps all of
+    /// them, because it may have announced a failure that it has not yet counted.
     public void keep(SearchReport report) throws IOException {
+        if (report.ending() == Campaign.Ending.INTERRUPTED) {
+            return;
+        }
         delete(folder, seeds(report).stream().map(seed -> SEED + seed).collect(Collectors.toSet()));
     }
 

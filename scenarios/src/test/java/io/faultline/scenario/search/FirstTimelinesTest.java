@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,5 +56,28 @@ class FirstTimelinesTest {
         var alone = pages(1);
         assertThat(alone).isNotEmpty().allSatisfy((_, page) -> assertThat(page).contains("lossy"));
         assertThat(pages(4)).isEqualTo(alone);
+    }
+
+    @Test
+    void aFailureThatWasWrittenButNotCountedSurvivesAnInterrupt() throws IOException {
+        var engine = new LocalEngine(1);
+        var timelines = new FirstTimelines(folder, "test");
+        var search = new Search(Lossy.plan("1..40"));
+        try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
+            var campaign = new Campaign(search, log, engine, Optional.empty());
+            var failures = new ArrayList<Long>();
+            engine.showTo((record, run) -> {
+                timelines.look(record, run);
+                if (!record.signature().isClean()) {
+                    failures.add(record.seed());
+                    campaign.interrupt();
+                }
+            });
+            var report = new SearchReport(search, campaign.run(), "test");
+            timelines.keep(report);
+
+            assertThat(report.groups()).isEmpty();
+            assertThat(folder.resolve(FirstTimelines.page(failures.getFirst()))).isRegularFile();
+        }
     }
 }
