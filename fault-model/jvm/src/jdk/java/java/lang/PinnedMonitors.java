@@ -2,6 +2,7 @@ package java.lang;
 
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.MonitorOwners;
+import io.faultline.jdk.SharedMonitors;
 
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -77,7 +78,8 @@ public final class PinnedMonitors {
     /// Below `Object.wait`.
     @Hidden
     @InPlaceOf(value = Object.class, in = "java.lang.Object")
-    public static void wait0(Object monitor, long millis) throws InterruptedException {
+    public static void wait0(Object operand, long millis) throws InterruptedException {
+        var monitor = SharedMonitors.entered(operand);
         if (!isPinned()
                 || !ProgramThreads.isHere()
                 || !Thread.holdsLock(monitor)

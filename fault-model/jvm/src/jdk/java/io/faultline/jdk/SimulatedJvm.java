@@ -84,6 +84,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     private final Descriptors descriptors = new Descriptors();
     private final WeaklyReachable weaklyReachable = new WeaklyReachable();
+    private final SharedMonitors sharedMonitors = new SharedMonitors();
     private final StuckThreads stuck = new StuckThreads();
     private final WaitGraph waitGraph = new WaitGraph();
     private final ProgramFailures failures = new ProgramFailures();
@@ -566,6 +567,10 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// What only its weak references reach.
     public WeaklyReachable weaklyReachable() {
         return weaklyReachable;
+    }
+
+    SharedMonitors sharedMonitors() {
+        return sharedMonitors;
     }
 
     /// Its threads, and what they wait for.

@@ -27,7 +27,7 @@ public final class SpuriousWakeUps {
 
     @Hidden
     private static boolean wakesOnMonitor(Object monitor) {
-        return Thread.holdsLock(monitor) && wakes();
+        return SharedMonitors.holdsLock(monitor) && wakes();
     }
 
     @Hidden

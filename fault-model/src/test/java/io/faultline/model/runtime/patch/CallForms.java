@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +21,11 @@ import java.util.stream.Stream;
 final class CallForms {
 
     static final String DIRECT = "direct";
+
+    /// Each program holds this monitor. Only the replacements of these methods see that it does.
+    private static final String LOCK = "\"a lock\"";
+
+    private static final Set<String> MONITOR_METHODS = Set.of("notify", "notifyAll", "holdsLock");
 
     /// An expression for each type that a redirected member takes. A new type needs one.
     private static final Map<String, String> SAMPLES =
@@ -218,7 +224,7 @@ final class CallForms {
     String source(String className) {
         var variables = new StringBuilder();
         for (int i = 0; i < operands.size(); i++) {
-            var value = sample(operands.get(i));
+            var value = MONITOR_METHODS.contains(member.getName()) ? LOCK : sample(operands.get(i));
             if (i == 0 && hasReceiver) {
                 variables.append("var narrow = ").append(value).append(";\n");
                 value = "narrow";
@@ -246,12 +252,14 @@ final class CallForms {
 
             public static void main(String[] form) {
                 %s
-                FormProbe.report(() -> {
-                    switch (form[0]) {
-                        %s
-                        default: throw new IllegalArgumentException(form[0]);
-                    }
-                });
+                synchronized (%s) {
+                    FormProbe.report(() -> {
+                        switch (form[0]) {
+                            %s
+                            default: throw new IllegalArgumentException(form[0]);
+                        }
+                    });
+                }
             }
         }
         """
@@ -260,6 +268,7 @@ final class CallForms {
                         identity(),
                         signatures.collect(Collectors.joining("\n")),
                         variables,
+                        LOCK,
                         cases);
     }
 }

@@ -102,7 +102,9 @@ final class ProgramMethods {
 
     private CodeTransform after(CodeTransform first, CodeModel code) {
         hasRoom = fits((CodeAttribute) code);
-        var all = first.andThen(this::guard);
+        var all =
+                first.andThen(CodeTransform.ofStateful(() -> new SharedMonitorHooks(code)))
+                        .andThen(this::guard);
         if (needsBlock()) {
             all = all.andThen(locking(to -> pushMonitor(atFirstLine(to, code))));
         }
