@@ -681,6 +681,43 @@ defects:
     helped: |
       No release has a fix. As a control, the servers are killed at the same times without losing power.
     settings: { swarm.kinds: "[kill]" }
+  zookeeper-2099:
+    title: "ZooKeeper 3.9.6: a leader sends a follower a transaction log with a gap"
+    system: Apache ZooKeeper, five servers
+    release: 3.9.6
+    date: June 2019 or earlier
+    sources:
+      - https://issues.apache.org/jira/browse/ZOOKEEPER-2099
+      - https://github.com/apache/zookeeper/pull/972
+    told: |
+      A follower that receives a snapshot goes on appending to its old transaction log, which therefore lacks the writes in
+      the snapshot. If it becomes the leader, it synchronizes a late follower from that log (`LearnerHandler.java:881` in
+      3.9.5). It checks only that the log reaches its recent writes (`LearnerHandler.java:886`), so it misses the gap. The
+      late follower logs a digest mismatch, and serves clients without those writes. This also happens with five ordinary
+      JVMs and the default storage settings.
+    scenario: zookeeper/log-gap.yaml
+    verdict: no-acknowledged-write-lost
+    seed: 1
+    faults: |
+      - during: 0s..26s
+        kill: { nodes: [zk1] }
+      - during: 1s..15s
+        pause: { nodes: [zk5] }
+      - during: 21s..29s
+        kill: { nodes: [zk4] }
+    explained: |
+      5.000s  fault 0 begins: kill of zk1
+      6.000s  fault 1 begins: pause of zk5
+      26.000s  fault 2 begins: kill of zk4
+      └─ 45.105s  no-acknowledged-write-lost  (also requires fault 0 and fault 1)
+    rare: |
+      Two servers must miss the same writes, so it takes five servers. The future leader must not restart, because its new
+      log file would exceed the size limit for this kind of synchronization. A guided search of
+      [lost-writes.yaml](../examples/applications/zookeeper/lost-writes.yaml) found it in 3.9.4 with kills alone.
+    helped: |
+      No release up to 3.9.6 has a fix. With a negative `zookeeper.snapshotSizeFactor`, the leader sends a snapshot instead of
+      its log.
+    settings: { snapshotSizeFactor: "-1" }
   zookeeper-2354:
     title: "ZooKeeper 3.9.6: a server that is killed while it rejoins cannot restart"
     system: Apache ZooKeeper, three servers
@@ -807,3 +844,29 @@ defects:
       No release up to 6.3.3 has a fix. With the locker's `failIfLocked`, which rules out a standby, the broker exits and can be
       restarted.
     settings: { failIfLocked: "true" }
+  hsqldb-full-disk:
+    title: "HSQLDB 2.7.4: commits succeed on a full disk, and are lost"
+    system: HSQLDB, embedded, with a sync at every commit
+    release: 2.7.4
+    sources:
+      - https://hsqldb.org/doc/2.0/guide/dbproperties-chapt.html
+    told: |
+      With `hsqldb.write_delay=false`, each commit syncs the transaction log. If writing to the log fails, the commit catches
+      the exception and records a warning in the event log, which is off by default (`TransactionManagerCommon.java:299-300`, `310-311`).
+      The client gets neither an exception nor an `SQLWarning`. The rows are visible until the process is killed. This also
+      happens on an ordinary JVM with a full file system.
+    scenario: hsqldb/full-disk.yaml
+    verdict: no-acknowledged-write-lost
+    seed: 27
+    faults: |
+      - during: 4s..12s
+        disk-full: { nodes: [journal] }
+      - during: 13s..15s
+        kill: { nodes: [journal] }
+    explained: |
+      6.000s  fault 0 begins: disk-full of journal
+      15.000s  fault 1 begins: kill of journal
+      └─ 17.007s  no-acknowledged-write-lost  (also requires fault 0)
+    rare: The process must be killed before a checkpoint or an orderly shutdown writes the rows again.
+    helped: No release up to 2.7.4 has a fix. As a control, the process is killed without its disk filling up.
+    settings: { swarm.kinds: "[kill]" }
