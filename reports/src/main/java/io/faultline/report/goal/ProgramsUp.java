@@ -45,7 +45,7 @@ public record ProgramsUp() implements Goal {
     @Override
     public Reach reach(Trace trace, Aftermath aftermath) {
         var state = new State();
-        return Reach.atEachInstant(trace, state::see, () -> state.lacking().isEmpty());
+        return Reach.atEachInstant(trace, state::see, state::isUp);
     }
 
     /// Whether the goal holds at the end of a trace.
@@ -73,6 +73,9 @@ public record ProgramsUp() implements Goal {
         private final SortedMap<String, String> hung = new TreeMap<>();
         private Optional<SortedMap<String, SortedSet<Integer>>> before = Optional.empty();
 
+        /// The last answer of [#isUp()], until an event may have changed it.
+        private Optional<Boolean> isUp = Optional.empty();
+
         static State after(Trace trace) {
             var state = new State();
             trace.except(Printed.class).forEach(state::see);
@@ -83,9 +86,22 @@ public record ProgramsUp() implements Goal {
             switch (entry.what()) {
                 case FaultInjected _ when before.isEmpty() -> before = Optional.of(copy());
                 case NodeCrashed(var node) -> running.remove(node.name());
+                case Printed _ -> {
+                    return;
+                }
                 case ProgramObserved program -> see(program, entry.actor());
-                default -> {}
+                default -> {
+                    return;
+                }
             }
+            isUp = Optional.empty();
+        }
+
+        boolean isUp() {
+            if (isUp.isEmpty()) {
+                isUp = Optional.of(lacking().isEmpty());
+            }
+            return isUp.get();
         }
 
         private void see(ProgramObserved program, String name) {

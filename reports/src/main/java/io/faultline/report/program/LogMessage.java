@@ -9,16 +9,21 @@ final class LogMessage {
     /// A timestamp and fields in brackets, such as the thread, followed by the level.
     private static final Pattern PREFIX =
             Pattern.compile(
-                    "^(?:[\\d\\s:.,+TZ-]|\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])*+])++"
+                    "(?:[\\d\\s:.,+TZ-]++|\\[(?:[^\\[\\]]++|\\[[^\\[\\]]*+])*+])++"
                             + "(?=(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\\b)");
 
     /// The package of the logger that follows the level.
     private static final Pattern PACKAGE =
-            Pattern.compile("^([A-Z]{4,5}) ++(?:[a-z]\\w*+\\.)++(?=[A-Z][\\w$]*+ +[-:] )");
+            Pattern.compile("([A-Z]{4,5}) ++(?:[a-z]\\w*+\\.)++(?=[A-Z][\\w$]*+ +[-:] )");
 
     private LogMessage() {}
 
     static String of(String line) {
-        return PACKAGE.matcher(PREFIX.matcher(line).replaceFirst("")).replaceFirst("$1 ");
+        var prefix = PREFIX.matcher(line);
+        var message = prefix.lookingAt() ? line.substring(prefix.end()) : line;
+        var logger = PACKAGE.matcher(message);
+        return logger.lookingAt()
+                ? logger.group(1) + " " + message.substring(logger.end())
+                : message;
     }
 }

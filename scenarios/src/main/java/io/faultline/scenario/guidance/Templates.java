@@ -100,9 +100,14 @@ final class Templates {
 
     private static String quoted(String text) {
         var quoted = new StringBuilder();
-        for (char c : text.toCharArray()) {
-            quoted.append(SPECIAL.indexOf(c) < 0 ? "" : "\\").append(c);
+        int from = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (!isWordPart(c) && SPECIAL.indexOf(c) >= 0) {
+                quoted.append(text, from, i).append('\\');
+                from = i;
+            }
         }
-        return quoted.toString();
+        return quoted.isEmpty() ? text : quoted.append(text, from, text.length()).toString();
     }
 }
