@@ -174,28 +174,32 @@ final class Defects implements Callable<Integer> {
         trials.add(trial);
         System.out.printf(
                 Locale.ROOT,
-                "%s, from seed %d: %s in %d seeds, %.1f CPU seconds; %d control failures, %d other"
-                        + " failures%n",
+                "%s, from seed %d: %s in %d seeds, %.1f CPU seconds (%.1f until reported);"
+                        + " %d control failures, %d other failures%n",
                 search.defect().name(),
                 first,
                 trial.found() ? "found" : "not found",
                 trial.seeds(),
                 trial.cpuSeconds(),
+                trial.reportedSeconds(),
                 trial.controlFailures(),
                 trial.otherFailures());
     }
 
     private static void print(Map<DefectSearch, List<Trial>> results) {
         System.out.println();
-        row("defect", "CPU seconds", "seeds", "found", "control failures", "other failures");
+        row("defect", "CPU seconds", "until reported", "seeds", "found", "control failures", "other failures");
         var times = new ArrayList<Figure>();
+        var reported = new ArrayList<Figure>();
         var seeds = new ArrayList<Figure>();
         results.forEach((search, trials) -> {
             times.add(Figure.median(trials, RANGES, Trial::cpuSeconds));
+            reported.add(Figure.median(trials, RANGES, Trial::reportedSeconds));
             seeds.add(Figure.median(trials, RANGES, Trial::seeds));
             row(
                     search.defect().name(),
                     times.getLast().format(1),
+                    reported.getLast().format(1),
                     seeds.getLast().format(0),
                     trials.stream().filter(Trial::found).count() + " of " + trials.size(),
                     trials.stream().mapToInt(Trial::controlFailures).sum(),
@@ -204,6 +208,7 @@ final class Defects implements Callable<Integer> {
         row(
                 "geometric mean",
                 Figure.geometricMean(times).format(1),
+                Figure.geometricMean(reported).format(1),
                 Figure.geometricMean(seeds).format(1),
                 "",
                 "",
@@ -213,6 +218,6 @@ final class Defects implements Callable<Integer> {
 
     private static void row(Object... cells) {
         System.out.println(
-                String.format(Locale.ROOT, "%-26s %11s %7s %7s %17s %15s", cells).stripTrailing());
+                String.format(Locale.ROOT, "%-26s %11s %15s %7s %7s %17s %15s", cells).stripTrailing());
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.benchmark;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,6 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoublePredicate;
 import java.util.stream.Stream;
@@ -18,7 +22,8 @@ import java.util.stream.Stream;
 ///
 /// @param wasStopped whether it was stopped before its end; the CPU time is that until then
 /// @param output its standard output and error
-record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, String output) {
+/// @param timeline the CPU seconds at which the output was first seen with each size in bytes
+record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, String output, NavigableMap<Long, Double> timeline) {
 
     private static final long SAMPLE_MILLIS = 100;
 
@@ -37,17 +42,31 @@ record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, Strin
                         .redirectOutput(log.toFile())
                         .start();
         var times = new HashMap<ProcessHandle, Duration>();
+        var timeline = new TreeMap<Long, Double>();
         double seconds = 0;
         boolean wasStopped = false;
         try {
             while (!wasStopped && !process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+                long size = Files.size(log);
                 seconds = sample(process, times);
+                timeline.putIfAbsent(size, seconds);
                 wasStopped = isDone.test(seconds);
             }
         } finally {
             stop(process);
         }
-        return new MeteredProcess(process.waitFor(), seconds, wasStopped, Files.readString(log));
+        return new MeteredProcess(process.waitFor(), seconds, wasStopped, Files.readString(log), timeline);
+    }
+
+    /// The CPU time until a text was printed, or all of it if the text did not appear earlier.
+    double secondsUntil(String text) {
+        int start = output.indexOf(text);
+        if (start < 0) {
+            return cpuSeconds;
+        }
+        long size = output.substring(0, start + text.length()).getBytes(UTF_8).length;
+        var sample = timeline.ceilingEntry(size);
+        return sample == null ? cpuSeconds : sample.getValue();
     }
 
     private static double sample(Process process, Map<ProcessHandle, Duration> times) {
