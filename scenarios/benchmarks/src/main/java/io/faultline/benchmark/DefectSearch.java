@@ -57,7 +57,9 @@ record DefectSearch(
                         "the search of %s ended early:%n%s"
                                 .formatted(defect.name(), search.output()));
             }
-            double reportedSeconds = cpuSeconds + search.secondsUntil("failures/seed-" + watch.seed() + "/report.html");
+            double reportedSeconds =
+                    cpuSeconds
+                            + search.secondsUntil("failures/seed-" + watch.seed() + "/report.html");
             cpuSeconds += search.cpuSeconds();
             boolean isCapped = search.cpuSeconds() >= left;
             if (isCapped || controlPasses(watch.seed(), results)) {

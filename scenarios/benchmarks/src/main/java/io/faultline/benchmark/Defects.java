@@ -188,7 +188,14 @@ final class Defects implements Callable<Integer> {
 
     private static void print(Map<DefectSearch, List<Trial>> results) {
         System.out.println();
-        row("defect", "CPU seconds", "until reported", "seeds", "found", "control failures", "other failures");
+        row(
+                "defect",
+                "CPU seconds",
+                "until reported",
+                "seeds",
+                "found",
+                "control failures",
+                "other failures");
         var times = new ArrayList<Figure>();
         var reported = new ArrayList<Figure>();
         var seeds = new ArrayList<Figure>();
@@ -218,6 +225,7 @@ final class Defects implements Callable<Integer> {
 
     private static void row(Object... cells) {
         System.out.println(
-                String.format(Locale.ROOT, "%-26s %11s %15s %7s %7s %17s %15s", cells).stripTrailing());
+                String.format(Locale.ROOT, "%-26s %11s %15s %7s %7s %17s %15s", cells)
+                        .stripTrailing());
     }
 }

@@ -23,7 +23,12 @@ import java.util.stream.Stream;
 /// @param wasStopped whether it was stopped before its end; the CPU time is that until then
 /// @param output its standard output and error
 /// @param timeline the CPU seconds at which the output was first seen with each size in bytes
-record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, String output, NavigableMap<Long, Double> timeline) {
+record MeteredProcess(
+        int exitCode,
+        double cpuSeconds,
+        boolean wasStopped,
+        String output,
+        NavigableMap<Long, Double> timeline) {
 
     private static final long SAMPLE_MILLIS = 100;
 
@@ -55,7 +60,8 @@ record MeteredProcess(int exitCode, double cpuSeconds, boolean wasStopped, Strin
         } finally {
             stop(process);
         }
-        return new MeteredProcess(process.waitFor(), seconds, wasStopped, Files.readString(log), timeline);
+        return new MeteredProcess(
+                process.waitFor(), seconds, wasStopped, Files.readString(log), timeline);
     }
 
     /// The CPU time until a text was printed, or all of it if the text did not appear earlier.

@@ -9,4 +9,9 @@ package io.faultline.benchmark;
 /// @param otherFailures those that did not count because the defect's check held, or Faultline
 ///   itself failed
 record Trial(
-        double cpuSeconds, double reportedSeconds, long seeds, boolean found, int controlFailures, int otherFailures) {}
+        double cpuSeconds,
+        double reportedSeconds,
+        long seeds,
+        boolean found,
+        int controlFailures,
+        int otherFailures) {}
