@@ -21,14 +21,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// Brings classes of libraries up to date that were compiled for Java 5: `ClassFiles.java FOLDER`.
+/// Build step that adds stack maps to library classes compiled for Java 5 or earlier:
+/// `ClassFiles.java FOLDER` rewrites the jars in that directory.
 ///
-/// A JVM checks such classes in a way of their own, which takes longer, and does not store them for
-/// its next start. With a map of the stack in each method they are like all others. What they do
-/// stays the same.
+/// The JVM checks such classes with its slower, old verifier and leaves them out of the class data
+/// sharing (CDS) archive. Upgrading them shortens start-up without changing their behaviour.
 class ClassFiles {
 
-    /// The first version of classes with such maps.
+    /// The first class file version with stack maps.
     private static final int MAPPED = ClassFile.JAVA_6_VERSION;
 
     private static final LocalDateTime NO_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
@@ -92,13 +92,13 @@ class ClassFiles {
                         builder.with(element);
                     }
                 };
-        // Only code that is written anew gets a map.
+        // Stack maps are generated only for method bodies that are rewritten.
         return classFile.transformClass(
                 classFile.parse(bytes),
                 version.andThen(ClassTransform.transformingMethodBodies(CodeBuilder::with)));
     }
 
-    /// Says in the manifest that the jar is no longer as its makers published it.
+    /// Records in the manifest that the jar differs from the published one.
     private static byte[] withNotice(Map.Entry<String, byte[]> file) throws IOException {
         if (!file.getKey().equals(JarFile.MANIFEST_NAME)) {
             return file.getValue();

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Writes down what a build is made of: `Commit.java ROOT FILE`.
+/// Build step that writes an identifier of the sources being built: `Commit.java ROOT FILE`.
 ///
-/// That is the commit, `94fda7671234`. If what is built differs from it, a hash of the sources
-/// follows, `94fda7671234-dirty.0123456789ab`. Without Git, as in an archive of the sources, the
-/// hash stands alone: `sources.0123456789ab`. Equal sources always give the same.
+/// The identifier is the Git commit, `94fda7671234`. With uncommitted changes, a hash of the
+/// sources follows: `94fda7671234-dirty.0123456789ab`. Without Git, as in a source archive, it is
+/// the hash alone: `sources.0123456789ab`. Equal sources always give the same identifier.
 class Commit {
 
     private static final int DIGITS = 12;
@@ -28,9 +28,9 @@ class Commit {
         Files.writeString(file, commit(root).orElse("sources." + hash(root)));
     }
 
-    /// Nothing if these are not the sources of a commit.
+    /// Returns the commit identifier, or empty if `root` is not the top of a Git checkout.
     private static Optional<String> commit(Path root) throws Exception {
-        // The first line is where this folder lies in a repository: at its top, if it is ours.
+        // The first line is this directory's path in the repository: empty if it is our repository.
         Optional<String> head = git(root, "rev-parse", "--show-prefix", "HEAD");
         if (head.filter(text -> text.matches("\n[0-9a-f]{40,}\n")).isEmpty()) {
             return Optional.empty();
@@ -70,7 +70,7 @@ class Commit {
         }
     }
 
-    /// Of all that is built.
+    /// Hashes the names and contents of all non-test sources.
     private static String hash(Path root) {
         try (Stream<Path> files = Files.walk(root)) {
             List<String> sources =

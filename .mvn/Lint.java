@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Looks with PMD for faults and dead code in every Java file that was added after the first
-/// release, committed or not. Older files are left alone, also after a move.
+/// Build step that runs PMD on every Java file added since the first release, committed or not.
+/// Older files are skipped, even if they were moved.
 ///
-/// Run by the build: `./mvnw verify`. The rules are in `lint.xml`.
+/// `./mvnw verify` runs it. The rules are in `lint.xml`.
 class Lint {
 
     private static final String RELEASE = "2e2f852";
@@ -69,8 +69,8 @@ class Lint {
                 .toList();
     }
 
-    /// The files that are there now, and were not in the release under any name. To find moves, Git
-    /// has to know all files, so those that it does not are announced to a copy of its index.
+    /// Returns the files that were not in the release under any name. Git detects moves only among
+    /// tracked files, so untracked ones are first added to a temporary copy of the index.
     private static List<Path> added() throws IOException, InterruptedException {
         var index = Files.createTempFile("lint", ".index");
         try {
@@ -105,7 +105,7 @@ class Lint {
         }
     }
 
-    /// What Git prints; nothing if it fails or is not installed.
+    /// Returns Git's output, or empty if Git fails or is not installed.
     private static Optional<String> git(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         var builder =

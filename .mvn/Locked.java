@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
-/// Runs a command while no other program runs one with the same file: `Locked.java FILE COMMAND…`.
+/// Build helper that runs a command under an exclusive file lock: `Locked.java FILE COMMAND…`.
 ///
-/// The system takes the lock from a program that ends, however it ends. Neither Linux nor macOS has
-/// a command for that which the other has, too.
+/// The OS releases the lock however the process ends. Linux and macOS have no common command for
+/// this.
 class Locked {
 
     public static void main(String[] args) throws IOException, InterruptedException {

@@ -24,14 +24,15 @@ import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
-/// Compiles the classes that are added to `java.base`, against a JDK in which all is open that is
-/// in their packages: `java --class-path target/classes src/jdk/Compile.java target`.
+/// Build step that compiles the classes Faultline adds to `java.base`:
+/// `java --class-path target/classes src/jdk/Compile.java target`.
 ///
-/// They go into the folder `classes/java.base`, with a list of their names. Then a JDK is made with
-/// them for the tests, which fails if this one has no use for something that is to be replaced.
+/// They are compiled against copies of the JDK's classes with `private` and `final` removed, and
+/// written to `classes/java.base` with a list of their names. The step then builds a patched JDK
+/// for the tests, which fails if a replacement matches nothing in the installed JDK.
 class Compile {
 
-    /// By which they speak with the rest of Faultline.
+    /// The package through which the added classes talk to the rest of Faultline.
     private static final String COMMON = "io/faultline/jdk";
 
     public static void main(String[] args) throws IOException {
@@ -56,8 +57,8 @@ class Compile {
                                 "-g",
                                 "-Xlint:-options",
                                 "-XDignore.symbol.file",
-                                // The JDK needs some of them before it can do these by a method
-                                // handle.
+                                // Some of these classes run before the JDK can concatenate strings
+                                // with method handles.
                                 "-XDstringConcat=inline"));
         files.forEach(file -> options.add(file.toString()));
         int code =
@@ -104,7 +105,7 @@ class Compile {
         }
     }
 
-    /// Puts the classes of a package of the JDK somewhere, with nothing private or final in them.
+    /// Copies the classes of a JDK package, with `private` and `final` removed.
     private static void open(String folder, Path to) throws IOException {
         var jdk = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base");
         var from = jdk.resolve(folder);

@@ -6,8 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Adds a method to a class of the JDK, replacing one that the class inherits or declares. The
-/// object is the first parameter.
+/// Marks a static method that the JDK patcher adds to a JDK class as an instance method, replacing
+/// one that the class inherits or declares. The first parameter is the receiver.
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)

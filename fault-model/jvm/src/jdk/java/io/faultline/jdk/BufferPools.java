@@ -2,8 +2,8 @@ package io.faultline.jdk;
 
 import jdk.internal.misc.VM;
 
-/// Reports empty buffer pools to programs. The JVM's counters include the buffers of all processes,
-/// and fall whenever the real garbage collector runs.
+/// Reports empty NIO buffer pools to simulated programs. The JVM's counters are nondeterministic:
+/// they include the buffers of all processes, and fall whenever the real garbage collector runs.
 public final class BufferPools {
 
     private BufferPools() {}

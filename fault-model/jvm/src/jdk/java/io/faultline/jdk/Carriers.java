@@ -7,11 +7,11 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 
-/// The threads of the operating system on which virtual threads run that belong to no program in
-/// virtual time, such as those of whatever starts a run.
+/// The default scheduler of the patched JDK for virtual threads outside any simulated program, such
+/// as those of the code that starts a run. It starts OS carrier threads on demand.
 ///
-/// The JDK's own scheduler cannot do that, since its threads are those of a `ForkJoinPool`, which
-/// are [virtual][ProgramThread] here.
+/// The JDK's own scheduler cannot be used, because the patch turns the workers of a `ForkJoinPool`
+/// into [virtual threads][ProgramThread].
 public final class Carriers extends ForkJoinPool {
 
     private final SynchronousQueue<Runnable> handover = new SynchronousQueue<>();
@@ -40,7 +40,7 @@ public final class Carriers extends ForkJoinPool {
                             try {
                                 body.run();
                             } catch (InterruptedException e) {
-                                // Nothing interrupts these threads but the end of the JVM.
+                                // Only JVM shutdown interrupts these threads.
                             }
                         },
                         name,
@@ -50,7 +50,7 @@ public final class Carriers extends ForkJoinPool {
         thread.start();
     }
 
-    /// Has the JVM not end before a thread does.
+    /// Keeps the JVM from exiting until a thread has terminated.
     public static void keepAlive(Thread thread) {
         var keeper =
                 new Thread(
@@ -59,7 +59,7 @@ public final class Carriers extends ForkJoinPool {
                             try {
                                 thread.join();
                             } catch (InterruptedException e) {
-                                // As above.
+                                // Only JVM shutdown interrupts this thread.
                             }
                         },
                         "keeper of " + thread.getName(),

@@ -2,13 +2,14 @@ package io.faultline.jdk;
 
 import jdk.internal.misc.VM;
 
-/// The clock of the machine, in the place of that of the JVM.
+/// Replaces `System.nanoTime`, `System.currentTimeMillis` and `Instant.now` with the clocks of the
+/// calling thread's simulated host. Threads outside a simulation get the real clocks.
 public final class Clocks {
 
     private static final long SECOND = 1_000_000_000;
 
-    /// What it takes to read a clock, in nanoseconds. A loop that waits for the clock would not end
-    /// if it took no time.
+    /// The virtual time that reading a clock costs, in nanoseconds. If it were free, a loop that
+    /// polls the clock would never end.
     static final long READING = 25;
 
     private Clocks() {}
@@ -27,13 +28,13 @@ public final class Clocks {
                 : Math.floorDiv(jvm.epochNanos(), SECOND / 1000);
     }
 
-    /// From which the JDK makes the order of `Set.of` and `Map.of`, once for the whole JVM.
+    /// Fixes the JVM-wide salt that determines the iteration order of `Set.of` and `Map.of`.
     @InPlaceOf(value = System.class, member = "nanoTime", in = "java.util.ImmutableCollections")
     public static long salt() {
         return 1;
     }
 
-    /// Below `Instant.now()`.
+    /// Backs `Instant.now()`.
     @InPlaceOf(VM.class)
     public static long getNanoTimeAdjustment(long second) {
         var jvm = ProgramThreads.jvm();

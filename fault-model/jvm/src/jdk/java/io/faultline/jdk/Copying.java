@@ -20,8 +20,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Makes of an object of one program the same for another, which has classes of its own by the same
-/// names. Objects of common classes stay what they are, unless there are others in them.
+/// Deep-copies an object graph from one simulated program to another, whose class loader defines
+/// its own classes with the same names. Objects of shared classes are passed by reference, except
+/// that arrays, optionals and collections are rebuilt around copied elements.
 final class Copying {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -70,7 +71,7 @@ final class Copying {
         return ofFields(what, type, other);
     }
 
-    /// The class of that name on the other side.
+    /// Returns the class with the same name in the target loader.
     private Class<?> other(Class<?> type) {
         if (type.getClassLoader() == null || type.isHidden()) {
             return type;
@@ -102,7 +103,7 @@ final class Copying {
         return copy;
     }
 
-    /// An object of the JDK. It is copied if it holds others, and one of them is.
+    /// Copies a JDK container if it holds an object that must be copied.
     private Object ofCommon(Object what) {
         return switch (what) {
             case Optional<?> some when some.isPresent() -> Optional.of(of(some.get()));
@@ -177,7 +178,7 @@ final class Copying {
         }
     }
 
-    /// A lambda, if its interface is made for that.
+    /// Copies a lambda, which must be serializable.
     private Object ofLambda(Object what) {
         if (!(what instanceof java.io.Serializable)) {
             throw new IllegalArgumentException(

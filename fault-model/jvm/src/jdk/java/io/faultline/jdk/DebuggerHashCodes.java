@@ -1,6 +1,6 @@
 package io.faultline.jdk;
 
-/// Hides the identity hash codes that a debugger assigns.
+/// Keeps identity hash codes deterministic under a debugger, by hiding those that it assigns.
 ///
 /// JVMTI hashes every object that a debugger sees. The header of the object then has a code from
 /// the JVM, where [HashCodes] would later have stored one from the program's seed. The header

@@ -2,7 +2,7 @@ package io.faultline.jdk;
 
 import jdk.internal.misc.VM;
 
-/// Whether this JVM was started for a debugger.
+/// Holds the flag that tells the patched JDK whether this JVM was started for a debugger.
 public final class Debugging {
 
     /// Read from the saved properties, because the JDK needs it early during start-up.

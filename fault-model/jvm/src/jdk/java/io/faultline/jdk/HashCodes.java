@@ -8,18 +8,17 @@ import jdk.internal.vm.annotation.Hidden;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The hash codes of objects that have none of their own.
+/// Makes identity hash codes deterministic in simulated programs.
 ///
-/// The JVM draws them by chance when they are first asked for, and keeps them in the header of the
-/// object. They decide in which order a `HashMap` has such objects, and are printed. So those of a
-/// program come from its seed, the name of the class, and how many objects of that class have one
-/// already. Constants of the JDK, which all programs share, get theirs from their names. Other
-/// shared objects get theirs in the first run only; that changes nothing for those of other
-/// classes.
+/// The JVM assigns a random code on first use and stores it in the object header. The codes affect
+/// `HashMap` iteration order and printed output, so this class writes the header itself. A code is
+/// derived from the program's seed, the class name, and the number of objects of that class hashed
+/// so far. JDK constants, which all programs share, get codes derived from their names. Other
+/// shared objects are hashed only in the first run, which does not affect other classes' codes.
 public final class HashCodes {
 
-    /// Where the header of an object has the hash code, and what is in its last bits while a
-    /// monitor has that header.
+    /// The header layout: the position of the hash code, and the tag bits that show whether the
+    /// header has moved into an inflated monitor.
     private static final int SHIFT = 11;
 
     private static final int MASK = 0x7FFF_FFFF;
@@ -54,8 +53,8 @@ public final class HashCodes {
         }
     }
 
-    /// Whether no thread holds or waits for the monitor of an object. It may be false for a while
-    /// after the last one has left.
+    /// Whether no thread holds or waits for the monitor of an object. It may stay false for a while
+    /// after the last thread has left.
     public static boolean isUnlocked(Object object) {
         return (Unsafe.getUnsafe().getLong(object, 0L) & TAG) == UNLOCKED;
     }
@@ -84,14 +83,14 @@ public final class HashCodes {
         return type.isHidden() && isOfJdk(type) && type.getDeclaredFields().length == 0;
     }
 
-    /// Whether this JVM keeps them where this class looks for them.
+    /// Whether this JVM's object header has the layout that this class assumes.
     static boolean areKnown() {
         var object = new Object();
         int code = System.identityHashCode(object);
         return code == (int) (Unsafe.getUnsafe().getLong(object, 0L) >>> SHIFT & MASK);
     }
 
-    /// Calls a method of its class, or answers in the place of that of `Object`.
+    /// Calls the class's `hashCode` override, or else returns the deterministic identity hash code.
     @Hidden
     @InPlaceOf(value = Object.class, except = "java.lang.System")
     public static int hashCode(Object object) {
@@ -170,8 +169,8 @@ public final class HashCodes {
         return System.identityHashCode(object);
     }
 
-    /// A constant of the JDK is for all programs: none may find what the seed of another has drawn,
-    /// or the JVM by chance.
+    /// Hashes a JDK enum constant by class name and ordinal. All programs share the constant, so
+    /// its code must depend neither on a seed nor on the JVM's randomness.
     private static int ofCommon(Enum<?> constant) {
         return mixed(constant.getDeclaringClass().getName().hashCode() + constant.ordinal() * ODD);
     }
@@ -208,14 +207,14 @@ public final class HashCodes {
         return module.isNamed() ? module.getName().hashCode() : 1;
     }
 
-    /// The name of a class, without what tells classes apart that have no name of their own.
+    /// Returns the name of a class, without the address suffix of a hidden class.
     static String common(Class<?> type) {
         var name = type.getName();
         int end = name.lastIndexOf('/');
         return end < 0 ? name : name.substring(0, end);
     }
 
-    /// Those of a program. Without lambdas, since the JDK asks for hash codes when it makes one.
+    /// Generates one program's hash codes. It uses no lambdas, because linking one needs hash codes.
     static final class Generator {
         private final int seed;
         private final Map<String, Integer> counts = new HashMap<>();

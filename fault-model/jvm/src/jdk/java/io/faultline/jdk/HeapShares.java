@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Measures how much of a full heap each program holds, by what a collection frees once its threads
-/// and static fields are emptied.
+/// Finds the simulated program that retains the most memory when the heap is full. It clears each
+/// program's threads and static fields in turn, and measures how much a garbage collection frees.
 final class HeapShares {
 
     private static final Runtime RUNTIME = Runtime.getRuntime();
@@ -15,7 +15,7 @@ final class HeapShares {
 
     /// Stops as soon as no other program can hold more, since each collection takes seconds.
     ///
-    /// @param suspect the machine to begin with
+    /// @param suspect the name of the host to measure first
     static Optional<GuestJvm.Retained> largest(List<SimulatedJvm> programs, String suspect) {
         var largest = new GuestJvm.Retained("", 0);
         long used = collect();

@@ -7,40 +7,40 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Has a static method called wherever the JDK or a program calls one of the JDK's; or an object
-/// made wherever one of the JDK is made or extended.
+/// Marks a replacement for a JDK method or class. The patcher redirects calls in the JDK and in
+/// simulated programs to the annotated static method; an annotated class is instantiated or
+/// extended instead of the JDK's.
 ///
-/// It takes the same parameters; that of an object takes the object before them. In the place of a
-/// static field that is read, it takes none. Since the JDK calls it in all programs, it does what
-/// the JDK does where the caller is none that runs in virtual time.
+/// A replacement takes the original's parameters, preceded by the receiver for an instance method.
+/// A replacement for reading a static field takes none. The patch applies to the whole JVM, so a
+/// replacement must behave like the original when the caller is not a simulated program.
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Repeatable(InPlaceOf.All.class)
 public @interface InPlaceOf {
 
-    /// For calls in programs alone.
+    /// The value of [#in] that limits the replacement to calls in application code.
     String PROGRAMS = "programs";
 
-    /// The class whose method or field it is.
+    /// The class that declares the replaced method or field.
     Class<?> value() default void.class;
 
-    /// Its full name, if it is private or in another module: what the method names `Object` may
-    /// then be any class there.
+    /// The full name of that class, if it is private or in another module. `Object` in the
+    /// replacement's signature then matches any class.
     String type() default "";
 
-    /// What that is called, if not as the method that has this annotation.
+    /// The name of the replaced member; default: the name of the annotated method.
     String member() default "";
 
-    /// Where calls are replaced: the class, or all whose full names begin so. Everywhere, if it is
-    /// not said.
+    /// The class, or prefix of full class names, in which calls are replaced; default: everywhere.
     String in() default "";
 
-    /// Whether it is called by threads of programs alone, and need not do what the JDK does for
-    /// others.
+    /// Whether only threads of simulated programs are redirected, so that the replacement needs no
+    /// fallback for other callers.
     boolean forPrograms() default false;
 
-    /// Where it is not replaced all the same: classes, or beginnings of their full names.
+    /// The classes, or prefixes of full class names, in which calls are not replaced.
     String[] except() default {};
 
     @Documented

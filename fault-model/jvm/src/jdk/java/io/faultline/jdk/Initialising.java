@@ -1,17 +1,18 @@
 package io.faultline.jdk;
 
-/// Around what classes of the JDK do when they are initialised.
+/// Entry and exit hooks for the JDK's static initialisers, which make them run outside the
+/// simulation.
 ///
-/// That happens once for the whole JVM, in the first program that needs the class. It is no part of
-/// it, or that program would be another one in the next run.
+/// A JDK class is initialised once per JVM, by the first program that needs it. If that work
+/// counted as part of the program, the program would behave differently in the next run.
 public final class Initialising {
 
-    /// The JDK comes by here while it starts, when there is little else.
+    /// Guards the hooks, which the JDK also calls while it boots and few classes are usable.
     private static boolean hasPrograms;
 
     private Initialising() {}
 
-    /// Whether there has been a program in this JVM.
+    /// Whether a simulated program has ever started in this JVM.
     static boolean hasPrograms() {
         return hasPrograms;
     }
@@ -20,14 +21,14 @@ public final class Initialising {
         hasPrograms = true;
     }
 
-    /// In front of the code of a static initialiser.
+    /// Called on entry to a static initialiser.
     public static void begin() {
         if (hasPrograms) {
             ProgramThreads.initialise();
         }
     }
 
-    /// Behind it.
+    /// Called on exit from a static initialiser.
     public static void end() {
         if (hasPrograms) {
             ProgramThreads.initialised();

@@ -3,7 +3,7 @@ package io.faultline.jdk;
 import java.lang.reflect.Opened;
 import java.util.Map;
 
-/// Starts the JDK's remote JMX agent before `main`, as the JVM does for the
+/// Starts the JDK's remote JMX agent before a simulated program's `main`, as the JVM does for the
 /// `com.sun.management.jmxremote.port` property.
 public final class JmxAgent {
 

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The requests of one process that Faultline refused with an ordinary exception, such as loading a
-/// JNI library.
+/// Tracks the unsupported operations, such as loading a JNI library, that Faultline rejected in one
+/// simulated process by throwing an ordinary exception.
 ///
 /// Programs often probe for such a feature and do without it, so a refusal alone means nothing. It
-/// is reported when the process shows that it needed the feature.
+/// is reported only when a later failure shows that the process needed the feature.
 public final class Limitations {
 
     /// How long after a refusal a failure that does not name it counts as its consequence, in
@@ -20,7 +20,7 @@ public final class Limitations {
     /// Bounds the search through causes and suppressed exceptions, and the refusals that are kept.
     private static final int MOST = 64;
 
-    /// What was refused, and so how a process fails without it.
+    /// The kind of refused feature, which determines how a process fails without it.
     public enum Kind {
         /// A JNI library. Wrappers report their own `UnsatisfiedLinkError`.
         LIBRARY,
@@ -75,7 +75,7 @@ public final class Limitations {
         return thrown;
     }
 
-    /// A thread has not caught an exception.
+    /// Reports the refusal, if any, that caused an uncaught exception.
     public void uncaught(Throwable thrown) {
         var cause = causeOf(thrown);
         report(cause == null ? recent(Kind.TOOL) : cause, true);

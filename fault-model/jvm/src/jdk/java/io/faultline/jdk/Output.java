@@ -6,10 +6,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// What `System.out`, `System.err` and `System.in` are to a program.
+/// Gives each simulated program its own `System.out`, `System.err` and `System.in`. An instance
+/// holds one output stream; the static methods replace the accesses to `System`.
 public final class Output {
 
-    /// That which the program has put in its place, or one that writes to the [Platform].
+    /// The stream that the program has set; initially one that writes to the [Platform].
     PrintStream stream;
 
     Output(SimulatedJvm jvm, boolean isError) {
@@ -48,7 +49,7 @@ public final class Output {
         return jvm == null ? System.err : jvm.err().stream;
     }
 
-    /// There is no keyboard.
+    /// Returns the program's standard input, which is initially empty.
     @InPlaceOf(System.class)
     public static InputStream in() {
         var jvm = ProgramThreads.jvm();

@@ -5,22 +5,22 @@ import java.lang.reflect.Method;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Reads and writes the [static fields][OwnField] that each program has for itself. The code of the
-/// JDK calls it wherever it names one of them.
+/// Reads and writes a simulated program's private copies of [static JDK fields][OwnField]. The
+/// patcher redirects every access to such a field here. A copy is created on first read.
 public final class Own {
 
     private Own() {}
 
-    /// What makes the first values. A class of its own, since the JDK reads such fields before it
-    /// can make this.
+    /// The factory methods for the initial values. This is a holder class, because the JDK reads
+    /// such fields before it can use reflection.
     private static final class Makers {
 
         private static final SortedMap<String, Method> BY_FIELD = all();
 
-        /// In the order of the names of the fields.
+        /// Sorted by field name.
         private static final Method[] ALL = BY_FIELD.values().toArray(Method[]::new);
 
-        /// In the place of null, which means that there is no value yet.
+        /// Stands for a null value, since an empty slot means that the field is not initialised.
         private static final Object NULL = new Object();
 
         private static SortedMap<String, Method> all() {
@@ -34,10 +34,8 @@ public final class Own {
         }
     }
 
-    /// Has the classes initialised that have such fields: what they do then is a part of no
-    /// program.
-    ///
-    /// @return room for the fields of one
+    /// Allocates the slots for one program. This also initialises the factory table, which must
+    /// happen outside any program.
     static Object[] fields() {
         var fields = new Object[Makers.ALL.length + 1];
         fields[Makers.ALL.length] = new ProcessStatics();
@@ -50,12 +48,12 @@ public final class Own {
         return (ProcessStatics) fields[fields.length - 1];
     }
 
-    /// Returns the number of a field, by its full name.
+    /// Returns the slot index of a field, given its full name.
     static int indexOf(String field) {
         return Makers.BY_FIELD.headMap(field).size();
     }
 
-    /// What a program has in a field; outside of programs, what the JVM has there.
+    /// Returns the calling program's value of a field, or the JVM's value outside a program.
     public static Object get(Object ofJvm, int field) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {
@@ -81,9 +79,9 @@ public final class Own {
         }
     }
 
-    /// Writes a field of the program that runs.
+    /// Writes the calling program's copy of a field.
     ///
-    /// @return whether one does; if not, the JVM's is meant
+    /// @return false outside a program, where the caller writes the JVM's field
     public static boolean put(Object value, int field) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {

@@ -7,16 +7,17 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Gives every program a static field of the JDK of its own, which it would share with all others.
+/// Gives each simulated program a private copy of a static JDK field, which all programs in the JVM
+/// would otherwise share.
 ///
-/// The method makes what is in it when the program first asks. It is given what the JVM has there.
+/// The annotated method creates the initial value on first access. Its argument is the JVM's value.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @Repeatable(OwnField.All.class)
 public @interface OwnField {
 
-    /// The full name of the class, a dot, the name of the field.
+    /// The full name of the field, such as `java.lang.System.props`.
     String value();
 
     @Documented

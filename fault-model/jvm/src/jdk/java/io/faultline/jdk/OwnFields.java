@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.net.ssl.SSLContext;
 
-/// The static fields of the JDK that a program has for itself, and what is in them at its start.
+/// Lists the static JDK fields of which each simulated program has a private copy, with factory
+/// methods for their initial values.
 ///
 /// The JDK's initialisers cannot produce these values for a process. The fields that they can
 /// initialise are in `per-process-statics.txt`.
@@ -47,7 +48,7 @@ public final class OwnFields {
         return ProgramThreads.jvm().loader();
     }
 
-    /// What has not been set yet.
+    /// Fields that start as null.
     @OwnField("java.lang.Thread.defaultUncaughtExceptionHandler")
     @OwnField("java.net.Authenticator.theAuthenticator")
     @OwnField("java.net.CookieHandler.cookieHandler")
@@ -71,7 +72,7 @@ public final class OwnFields {
         return Own.put(logger, Own.indexOf(SECURITY_LOGGER));
     }
 
-    /// What can be set, and cannot be changed in itself.
+    /// Fields that can be reassigned but hold immutable values, so the JVM's value is a safe start.
     @OwnField("java.net.HttpURLConnection.followRedirects")
     @OwnField("java.net.ProxySelector.theProxySelector")
     @OwnField("java.net.URLConnection.defaultAllowUserInteraction")
@@ -84,13 +85,13 @@ public final class OwnFields {
         return ofJvm;
     }
 
-    /// The JDK writes this one by a `VarHandle`, and so only that of the JVM.
+    /// The JDK's lazy initialisation uses a `VarHandle`, which would set only the JVM's field.
     @OwnField("javax.net.ssl.SSLContext.defaultContext")
     static SSLContext sslContext(Object ofJvm) throws NoSuchAlgorithmException {
         return SSLContext.getInstance("Default");
     }
 
-    /// As the properties of the program say it, whatever the language of the machine is.
+    /// Follows the program's system properties, whatever the real machine's locale is.
     @OwnField("java.util.Locale.defaultLocale")
     @OwnField("java.util.Locale.defaultDisplayLocale")
     @OwnField("java.util.Locale.defaultFormatLocale")
@@ -120,7 +121,7 @@ public final class OwnFields {
         return levels;
     }
 
-    /// What is empty, and made without anything.
+    /// Containers that start empty, created with their no-argument constructor.
     @OwnField("java.net.InetAddress.cache")
     @OwnField("jdk.internal.misc.Signal.handlers")
     @OwnField("jdk.internal.misc.Signal.signals")
@@ -145,7 +146,7 @@ public final class OwnFields {
         return new IdentityHashMap<Thread, Thread>();
     }
 
-    /// Numbers in the names of threads, and the like.
+    /// Counters, such as those in thread names.
     @OwnField("java.lang.reflect.Proxy$ProxyBuilder.counter")
     @OwnField("java.util.Timer.nextSerialNumber")
     @OwnField("java.util.concurrent.ThreadLocalRandom.probeGenerator")
@@ -165,7 +166,7 @@ public final class OwnFields {
         return new AtomicLong();
     }
 
-    /// From where generators without a seed take one.
+    /// The seed sources of random generators that are created without a seed.
     @OwnField("java.util.Random.seedUniquifier")
     @OwnField("java.util.SplittableRandom.defaultGen")
     @OwnField("java.util.concurrent.ThreadLocalRandom.seeder")
@@ -183,7 +184,7 @@ public final class OwnFields {
         return new AtomicLong(ProgramThreads.jvm().chance());
     }
 
-    /// Below `Math.random()` and `Collections.shuffle(list)`.
+    /// Backs `Math.random()` and `Collections.shuffle(list)`.
     @OwnField("java.lang.Math$RandomNumberGeneratorHolder.randomNumberGenerator")
     @OwnField("java.lang.StrictMath$RandomNumberGeneratorHolder.randomNumberGenerator")
     @OwnField("java.util.Collections.r")

@@ -2,7 +2,8 @@ package io.faultline.jdk;
 
 import java.util.UnsynchronizedObjects;
 
-/// The calls that `preemptEvery` inserts into a program's code, and into the JDK's collections.
+/// The hooks at which a simulated thread can be preempted. The `preemptEvery` setting inserts calls
+/// to them into a program's bytecode and into the JDK's collections.
 ///
 /// A call of a collection counts as one point, whatever happens inside it. If a preemption is due
 /// there, it may be deferred to a point inside that same object, or to the call's return. So the

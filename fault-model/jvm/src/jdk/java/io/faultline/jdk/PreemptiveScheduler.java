@@ -4,9 +4,11 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/// Schedules the threads of one process that runs with `preemptEvery`.
+/// Base class of the seeded thread schedulers that look for races in one simulated process, by
+/// preempting its threads at instrumented points. It is used when `preemptEvery` is set.
 ///
-/// The methods that take a step run on the simulation's thread; the others run on the program's.
+/// A step is the task that runs a virtual thread until it next stops. The methods that take a step
+/// run on the simulation's thread; the others run on the program's.
 abstract sealed class PreemptiveScheduler permits RandomScheduler, PriorityScheduler {
 
     /// One process in this many has spurious wake-ups, in one of this many waits.
@@ -103,7 +105,7 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
         }
     }
 
-    /// Whether the wait that begins now returns without a reason.
+    /// Whether the wait that begins now returns spuriously.
     final boolean wakesNow() {
         return wakesSpuriously && random.nextInt(SPURIOUS) == 0;
     }

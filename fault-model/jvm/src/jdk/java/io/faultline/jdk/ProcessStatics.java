@@ -3,7 +3,8 @@ package io.faultline.jdk;
 import java.util.Arrays;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Holds a process's copies of the JDK fields in `per-process-statics.txt`.
+/// Holds a simulated process's private copies of the static JDK fields listed in
+/// `per-process-statics.txt`.
 ///
 /// Before the first access, the process runs the part of the static initialiser that sets them. As
 /// in the JVM (JLS 12.4.2), other threads wait for it, recursive accesses do not, and a failure is

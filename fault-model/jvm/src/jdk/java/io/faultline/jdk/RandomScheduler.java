@@ -3,7 +3,8 @@ package io.faultline.jdk;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/// Preempts after an exponentially distributed number of points, for a random time.
+/// A thread scheduler for a simulated process that preempts the running thread after an
+/// exponentially distributed number of preemption points, and pauses it for a random time.
 final class RandomScheduler extends PreemptiveScheduler {
 
     private static final long LONGEST_PAUSE = 50_000;

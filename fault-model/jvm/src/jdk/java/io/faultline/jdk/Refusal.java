@@ -1,16 +1,17 @@
 package io.faultline.jdk;
 
-/// Ends a run in which a program does what cannot be done in virtual time, with the line where it
-/// does.
+/// Aborts the run when a program attempts an operation that cannot be simulated, such as an unknown
+/// native call. The message names the calling line and suggests a workaround.
 public final class Refusal {
 
     private static final StackWalker FRAMES = StackWalker.getInstance();
 
     private Refusal() {}
 
-    /// Called in front of a native method of the JDK that is not known to be harmless.
+    /// Called before each native JDK method that is not known to be harmless. Aborts the run if the
+    /// caller is a simulated program.
     ///
-    /// @param method its full name
+    /// @param method the full name of the native method
     public static void unlessOutside(String method) {
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {

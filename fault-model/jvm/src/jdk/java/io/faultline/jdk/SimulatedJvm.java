@@ -29,31 +29,33 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A program and its threads.
+/// One simulated Java process: its threads, class loader, open descriptors, private JDK state and
+/// exit status.
 ///
-/// The JDK asks the scheduler of a virtual thread to run it, at once or later, and has it take over
-/// the scheduler of the thread that starts it. So this is the scheduler of all threads of the
-/// program, and passes on to the run what the JDK asks for.
+/// Every thread of the process is a virtual thread whose scheduler is this object, and a new thread
+/// inherits the scheduler of its parent. `execute` and `schedule` turn the JDK's requests to run a
+/// thread into simulation events, through the [Platform].
 public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     private static final AtomicLong NUMBERS = new AtomicLong();
 
-    /// The threads of the operating system that programs keep.
+    /// The carrier threads that are blocked by a pinned program thread.
     private static final Map<Thread, Staying> STAYING = new ConcurrentHashMap<>();
 
-    /// The programs of the run, but for those that are over and have left nothing behind.
+    /// The processes of the current run, except terminated ones whose memory has been released.
     private static final List<SimulatedJvm> ALL = new ArrayList<>();
 
-    /// The name of the machine on which a thread ran last.
+    /// The name of the host on which a thread ran last.
     private static String lastRun;
 
-    /// A thread of a program that waits on one of them.
+    /// A program thread that waits while pinned to its carrier.
     private record Staying(Thread thread, Platform.Stay stay) {}
 
-    /// The JVM tells by the numbers of threads who owns a monitor, so they differ in all programs.
+    /// The high bits of thread ids. The JVM identifies monitor owners by id, so ids must be unique
+    /// across programs.
     private final long number = NUMBERS.incrementAndGet() << Integer.SIZE;
 
-    /// Properties that say the same on every machine and in every run.
+    /// The system properties that are copied from the real JVM, since they do not vary among runs.
     private static final Pattern COMMON =
             Pattern.compile(
                     "java\\.(class\\.version|(runtime|specification|vendor|version)(\\..*)?)"
@@ -61,7 +63,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
                         + "|(file|line|path)\\.separator|(file|native|std(err|in|out))\\.encoding"
                         + "|os\\.(arch|name)|sun\\.(arch|cpu|io|jnu)\\..*");
 
-    /// When programs began to run in this JVM, by the clock of the real machine, in seconds.
+    /// The real wall-clock time at which the first program started in this JVM, in seconds.
     private static final long BEGAN = System.currentTimeMillis() / 1000 - 1;
 
     /// The exit code of a program that `SIGTERM` has ended.
@@ -70,8 +72,8 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final Platform platform;
     private final String host;
 
-    /// What programs ask for most often. Made once: until the JVM compiles a second time, a lambda
-    /// that keeps something costs more than the clock.
+    /// The most frequent platform calls, allocated once: until C2 compiles the caller, creating a
+    /// capturing lambda costs more than reading the clock.
     private final Supplier<Long> counted;
 
     private final Supplier<Long> shown;
@@ -113,7 +115,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private boolean isOver;
     private boolean isReleasing;
 
-    /// For how long the thread that gives way now does so; 0 if none does.
+    /// How long the yielding thread pauses, in nanoseconds; 0 if no thread is yielding.
     private long interruption;
 
     private boolean isForced;
@@ -188,7 +190,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
                 .toList();
     }
 
-    /// Frees the memory of programs that are over.
+    /// Frees the memory of terminated programs.
     private static void release() {
         ALL.removeIf(jvm -> jvm.isOver && jvm.letsGo());
         BeanListeners.release();
@@ -217,49 +219,48 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return new Copying(loader).of(what);
     }
 
-    /// The name of its host.
     public String host() {
         return host;
     }
 
-    /// That of its threads.
+    /// The root thread group of the process.
     public ThreadGroup group() {
         return group;
     }
 
-    /// A number for a thread that no other has.
+    /// Returns a new thread id, unique in the JVM.
     public long nextThread() {
         return number | ++threads;
     }
 
-    /// The name of a thread that was given none.
+    /// Returns the next default thread name.
     public String nextThreadName() {
         return "Thread-" + names++;
     }
 
-    /// The number of a new pool of threads.
+    /// Returns the number of the next thread pool.
     public int nextPool() {
         return pools++;
     }
 
-    /// What it has in [fields][Own] of the JDK.
+    /// The private copies of [static JDK fields][Own].
     Object[] fields() {
         return fields;
     }
 
-    /// That of its classes.
+    /// The application class loader.
     public ClassLoader loader() {
         return loader;
     }
 
-    /// 64 bits of chance.
+    /// Returns 64 seeded random bits.
     public long chance() {
         return ProgramThreads.outside(platform::chance);
     }
 
-    /// Its system properties, as they are at its start.
+    /// Returns the initial system properties.
     ///
-    /// @param ofJvm those of the JVM
+    /// @param ofJvm the properties of the real JVM
     Properties properties(Properties ofJvm) {
         var all = new Properties();
         ofJvm.stringPropertyNames().stream()
@@ -285,12 +286,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return all;
     }
 
-    /// Its environment variables.
     Map<String, String> environment() {
         return platform.environment();
     }
 
-    /// The same, for threads of the program.
+    /// Wraps a [Folder] so that program threads can call it.
     private static Folder outside(Folder folder) {
         return new Folder() {
             @Override
@@ -320,49 +320,49 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         };
     }
 
-    /// What it does to the disk of its machine; null if that knows nothing of it.
+    /// The simulated disk of the host; null if file operations are not reported to one.
     public OwnDisk disk() {
         return disk;
     }
 
-    /// Its files; null if it sees those of the real machine.
+    /// The private file system root; null if the process sees the real machine's files.
     public Folder folder() {
         return folder;
     }
 
-    /// What its clock has counted.
+    /// Reads the host's monotonic clock.
     long nanoTime() {
         return ProgramThreads.outside(counted);
     }
 
-    /// Whether a time that a file has must be one of the real machine, which has changed it.
+    /// Whether a file timestamp must have come from the real machine's clock.
     ///
     /// @param time in seconds since 1970
     public boolean isReal(long time) {
         return time - ProgramProcess.startDateOffset() >= BEGAN;
     }
 
-    /// How long it has run, by its clock.
+    /// The uptime of the process by its host's clock, in nanoseconds.
     public long age() {
         return nanoTime() - born;
     }
 
-    /// Its number among the processes of its machine.
+    /// The simulated process id.
     public long pid() {
         return pid;
     }
 
-    /// What its clock shows.
+    /// Reads the host's wall clock, in nanoseconds since 1970.
     public long epochNanos() {
         return ProgramThreads.outside(shown);
     }
 
-    /// The calling thread reads a clock, which keeps the processor busy.
+    /// Charges the CPU time of one clock read.
     void read() {
         ProgramThreads.outside(reading);
     }
 
-    /// The calling thread has kept the processor busy.
+    /// Charges CPU time for the calling thread.
     void work(long nanos) {
         ProgramThreads.outside(() -> {
             platform.work(nanos);
@@ -370,7 +370,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         });
     }
 
-    /// Writes something where its user sees it.
+    /// Writes to standard output or standard error.
     public void print(byte[] text, boolean isError) {
         ProgramThreads.outside(() -> {
             platform.print(text, isError);
@@ -378,7 +378,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         });
     }
 
-    /// Whether the Antithesis SDK writes to a file.
+    /// Whether a path is the output file of the Antithesis SDK.
     public boolean isSdkOutput(String path) {
         return path.equals(environment().getOrDefault(Platform.SDK_VARIABLE, Platform.SDK_DEVICE));
     }
@@ -399,10 +399,10 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return err;
     }
 
-    /// Has the calling thread go on later, unless it cannot be left where it is.
+    /// Pauses the calling thread for some virtual time, unless it is pinned.
     ///
-    /// @param isAskedFor whether it says that it waits for others
-    /// @return whether it has paused
+    /// @param isAskedFor whether the thread yields voluntarily
+    /// @return whether the thread paused
     @SuppressWarnings("PMD.UnusedAssignment") // The JDK calls `execute` in between.
     boolean interrupt(long nanos, boolean isAskedFor) {
         isForced = !isAskedFor;
@@ -425,17 +425,16 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
     }
 
-    /// Whether the running thread gives way without having asked for it.
+    /// Whether the running thread is being preempted, as opposed to yielding voluntarily.
     public boolean isForcing() {
         return isForced && interruption > 0;
     }
 
-    /// The hash codes of its objects.
     HashCodes.Generator hashCodes() {
         return hashCodes;
     }
 
-    /// How many classes without a name of their own had this one before.
+    /// Returns the next sequence number for hidden classes with this name.
     public int nextHidden(String name) {
         int count = hidden.getOrDefault(name, 0);
         hidden.put(name, count + 1);
@@ -478,13 +477,13 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return new Stretch(step, since);
     }
 
-    /// What one of its threads does until it waits next.
+    /// The simulation event that runs one thread until it next blocks or yields.
     private final class Stretch implements Platform.Step {
         private final Runnable step;
         private final long since;
         private int looks;
 
-        /// @param since when the thread waited last
+        /// @param since when the thread last blocked
         Stretch(Runnable step, long since) {
             this.step = step;
             this.since = since;
@@ -511,9 +510,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
     }
 
-    /// Has a thread wait without leaving the thread that carries it.
+    /// Blocks a pinned thread together with its carrier, while the simulation continues.
     ///
-    /// @param nanos for how long at most; 0 for ever
+    /// @param nanos the timeout; 0 for none
     public void stay(Thread thread, long nanos) {
         ProgramThreads.outside(() -> {
             var carrier = Thread.currentThread();
@@ -539,9 +538,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
     }
 
-    /// Has a thread go on that waits in [#stay].
+    /// Resumes the thread that waits in [#stay] on a carrier.
     ///
-    /// @return whether there was one
+    /// @return whether such a thread existed
     public static boolean leave(Thread carrier) {
         var staying = STAYING.get(carrier);
         if (staying == null) {
@@ -559,12 +558,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return STAYING.values().stream().map(Staying::thread);
     }
 
-    /// The sockets, selectors and pipes that it has open.
+    /// The open sockets, selectors and pipes.
     public Descriptors descriptors() {
         return descriptors;
     }
 
-    /// What only its weak references reach.
+    /// The objects that only weak references reach.
     public WeaklyReachable weaklyReachable() {
         return weaklyReachable;
     }
@@ -573,12 +572,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return sharedMonitors;
     }
 
-    /// Its threads, and what they wait for.
+    /// The threads, and what each waits for.
     public WaitGraph waitGraph() {
         return waitGraph;
     }
 
-    /// Its uncaught exceptions and failed assertions.
+    /// The uncaught exceptions and failed assertions.
     public ProgramFailures failures() {
         return failures;
     }
@@ -588,17 +587,17 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return limitations;
     }
 
-    /// Its threads that wait for a monitor.
+    /// The threads that wait for a monitor.
     public ProgramThreads.Waiting waiting() {
         return waiting;
     }
 
-    /// Those of its threads that have begun and are not over, in the order of their numbers.
+    /// The live threads, ordered by id.
     public Thread[] threads() {
         return living.values().toArray(Thread[]::new);
     }
 
-    /// A thread begins. The program lives as long as one does that is no daemon.
+    /// Registers a started thread. The process lives as long as it has a non-daemon thread.
     public void began(Thread thread) {
         living.put(thread.threadId(), thread);
         working += thread.isDaemon() ? 0 : 1;
@@ -618,7 +617,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         peakThreads = living.size();
     }
 
-    /// A thread is over.
+    /// Unregisters a terminated thread, and exits after the last non-daemon thread.
     public void ended(Thread thread) {
         living.remove(thread.threadId());
         if (!thread.isDaemon() && --working == 0) {
@@ -626,12 +625,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
     }
 
-    /// The first thread has ended with an exception.
+    /// Records that the main thread ended with an exception.
     public void failed() {
         status = 1;
     }
 
-    /// Ends the program after its shutdown hooks have run; nothing happens if it is ending already.
+    /// Runs the shutdown hooks and ends the process, unless it is already exiting.
     public void exit(int status) {
         if (!isEnding) {
             isEnding = true;
@@ -640,7 +639,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
     }
 
-    /// Ends the program at once.
+    /// Halts the process without running shutdown hooks.
     public void end(int status) {
         if (!isOver) {
             if (status != 0 && status != TERMINATED) {
@@ -655,9 +654,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
     }
 
-    /// Ends the run.
+    /// Aborts the run. Never returns.
     ///
-    /// @param why for people
+    /// @param why a human-readable reason
     void refuse(String why) {
         isOver = true;
         ProgramThreads.outside(() -> {
@@ -709,7 +708,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return isOver;
     }
 
-    /// What the JDK keeps in order to cancel it.
+    /// The handle with which the JDK cancels a scheduled task.
     private record Alarm(Runnable cancel) implements ScheduledFuture<Object> {
 
         @Override

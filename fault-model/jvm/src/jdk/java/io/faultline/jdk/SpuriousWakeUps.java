@@ -4,10 +4,10 @@ import jdk.internal.vm.annotation.Hidden;
 
 import java.util.concurrent.locks.LockSupport;
 
-/// Replaces a program's calls of `Object.wait` and `LockSupport.park` when it runs with
-/// `preemptEvery`. Their specifications allow them to return without a reason, and here they
-/// sometimes do so at once. A call that must throw an exception still does. `Condition.await` is
-/// left alone, since the JDK's implementation never returns spuriously.
+/// Injects spurious wake-ups into a simulated program's calls of `Object.wait` and
+/// `LockSupport.park` when `preemptEvery` is set, as their specifications allow. A call that must
+/// throw an exception still does. `Condition.await` is left alone, since the JDK's implementation
+/// never returns spuriously.
 ///
 /// The methods are hidden from stack traces.
 public final class SpuriousWakeUps {

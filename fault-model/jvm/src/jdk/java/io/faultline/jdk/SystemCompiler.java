@@ -1,7 +1,7 @@
 package io.faultline.jdk;
 
-/// A simulated host has no Java compiler, like a JRE. The JDK's compiler would share its static
-/// state with other processes and earlier runs.
+/// Makes `ToolProvider.getSystemJavaCompiler` return null in simulated programs, as on a JRE. The
+/// JDK's compiler would share its static state with other processes and earlier runs.
 public final class SystemCompiler {
 
     private SystemCompiler() {}

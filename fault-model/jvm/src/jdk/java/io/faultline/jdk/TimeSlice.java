@@ -1,21 +1,20 @@
 package io.faultline.jdk;
 
-/// How long a thread may go on before others have their turn.
+/// Preempts a simulated thread that loops without blocking, so that a busy-wait cannot starve other
+/// threads or stop virtual time.
 ///
-/// A thread that waits for others without saying so, in a loop, would keep them from running for
-/// ever. So programs come by here whenever a loop of theirs begins anew, and after a while that
-/// takes time and interrupts them. The longer a thread has not waited, the longer the interruption:
-/// it then costs little to wait like that for long, and hardly makes anything later that is work
-/// indeed.
+/// Instrumented code calls [#point] at each backward branch. After a fixed number of calls, the
+/// thread is charged CPU time and paused. The pause grows with the time since the thread last
+/// blocked, so long busy-waits are cheap to simulate and real work is barely delayed.
 public final class TimeSlice {
 
-    /// How many loops may begin anew before the thread is interrupted.
+    /// The number of backward branches in one slice.
     private static final int POINTS = 10_000;
 
     /// The slice while a class is loaded. It is finite so that a loader that spins is preempted.
     private static final int SUSPENDED = 100_000_000;
 
-    /// How long that took.
+    /// The CPU time charged for one slice, in nanoseconds.
     private static final long WORK = 20_000;
 
     private static final long SHORTEST = 1_000;
@@ -29,15 +28,15 @@ public final class TimeSlice {
 
     private TimeSlice() {}
 
-    /// A thread goes on.
+    /// Starts a new slice when a thread resumes.
     ///
-    /// @param since when it waited last
+    /// @param since when the thread last blocked
     static void begin(long since) {
         begun = since;
         left = POINTS;
     }
 
-    /// When the running thread waited last.
+    /// When the running thread last blocked.
     static long begun() {
         return begun;
     }
@@ -77,7 +76,7 @@ public final class TimeSlice {
         }
     }
 
-    /// Lets others have their turn.
+    /// Pauses the calling thread so that others can run.
     private static void interrupt(SimulatedJvm jvm, boolean isAskedFor) {
         jvm.interrupt(Math.clamp((jvm.nanoTime() - begun) / SHARE, SHORTEST, LONGEST), isAskedFor);
     }

@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A call through `java.lang.foreign.Linker` that reaches [Libc] without any native code.
+/// A simulated program's call of a C function through `java.lang.foreign.Linker`. The call is
+/// dispatched to the simulated [Libc] without running any native code.
 ///
 /// @param capturesErrno whether a segment for `errno` precedes the function's arguments
 public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
