@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
 
-/// An object of a file in JSON: fields in the order in which they are added, with values as
-/// [RecordJson] writes them.
+/// Builds a JSON object for a result file. Fields keep their insertion order, and [RecordJson]
+/// serializes their values.
 public final class JsonObject {
 
     private final SequencedMap<String, Object> fields = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ public final class JsonObject {
         return fields;
     }
 
-    /// It on one line.
+    /// Returns compact JSON on one line.
     public String line() {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.compact(bytes)) {
@@ -38,14 +38,14 @@ public final class JsonObject {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /// It for people, with a line feed at its end.
+    /// Returns indented JSON that ends with a newline.
     public String text() {
         var bytes = new ByteArrayOutputStream();
         write(bytes);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /// Writes its [#text].
+    /// Writes the same JSON as [#text].
     public void write(OutputStream out) {
         try (var json = Json.indented(out)) {
             RecordJson.value(json, this);

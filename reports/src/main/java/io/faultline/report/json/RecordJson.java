@@ -20,11 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Writes records as JSON: enums are in kebab-case, partitions and nodes are written by name, and
-/// times and durations are integers of nanoseconds.
+/// Serializes records to JSON for traces and result files. Enums are written in kebab-case, shards
+/// and nodes by name, and times and durations as integer nanoseconds.
 ///
-/// In observations names of components are in kebab-case, too. Results have them as they are, and
-/// leave out what is an empty `Optional`.
+/// Observations (trace events) also have kebab-case field names. Results keep the Java component
+/// names and omit empty `Optional`s.
 public final class RecordJson {
 
     private static final ClassValue<Shape> SHAPES =
@@ -35,7 +35,7 @@ public final class RecordJson {
                 }
             };
 
-    /// What a result has of an observation, or proves by one, which is written as in the trace.
+    /// Wraps an observation, or part of one, so that a result serializes it in the trace format.
     public record Observed(Object what) {}
 
     private RecordJson() {}
@@ -45,18 +45,18 @@ public final class RecordJson {
         return SHAPES.get(record.getClass()).kind();
     }
 
-    /// Writes an observation, or a part of one.
+    /// Writes an observation, or part of one, in the trace format.
     public static void write(JsonGenerator json, Object observed) {
         value(json, observed, false);
     }
 
-    /// Writes a value of a result: an object, a record, a map, a list, a text, a number or a truth
-    /// value. What a stream has is made as it is written.
+    /// Writes an object, record, map, list, string, number or boolean in the result format. Streams
+    /// are consumed lazily.
     public static void value(JsonGenerator json, Object value) {
         value(json, value, true);
     }
 
-    /// A record of a result on one line.
+    /// Returns a record in the result format, on one line.
     public static String line(Record record) {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.compact(bytes)) {
@@ -65,7 +65,7 @@ public final class RecordJson {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /// A value that people can read, with lists on one line and a line feed at its end.
+    /// Returns indented JSON that keeps each list on one line and ends with a newline.
     public static String text(Object value) {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.indented(bytes, new DefaultPrettyPrinter.FixedSpaceIndenter())) {
@@ -126,7 +126,7 @@ public final class RecordJson {
         }
     }
 
-    /// What is written of a record class.
+    /// The cached kind name and components of a record class.
     private record Shape(SerializableString kind, List<Component> components) {
         static Shape of(Class<?> type) {
             return new Shape(

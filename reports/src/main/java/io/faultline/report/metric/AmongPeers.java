@@ -18,12 +18,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.function.Supplier;
 
-/// What peers do about others in trouble, and what comes of it.
+/// Computes the metrics of peer-to-peer failure handling from a run's trace: time spent in separate
+/// majorities, false incidents, rolled-back operations and the success rate of remedies.
 final class AmongPeers {
 
     private AmongPeers() {}
 
-    /// How long a peer went on without others, as one of the majority.
+    /// Measures how long a peer continued without other peers, as part of the majority.
     static Supplier<Samples> separations(Sieve sieve) {
         var apart = new Lasting<NodeId>(sieve, (peer, _) -> sieve.is(Tag.NODE, peer));
         var separations = sieve.course().separations();
@@ -31,7 +32,7 @@ final class AmongPeers {
         return apart;
     }
 
-    /// How long peers went on without each other, each as one of the majority.
+    /// Measures split brain: how long peers continued without each other, each in a majority.
     static Supplier<Samples> rivals(Sieve sieve) {
         var rivals = new Lasting<Class<?>>(sieve, (_, _) -> true);
         var separations = sieve.course().separations();
@@ -40,7 +41,7 @@ final class AmongPeers {
         return rivals;
     }
 
-    /// How often a peer found others in trouble that were not.
+    /// Counts incidents that a peer raised although neither it nor the accused peers were down.
     static Supplier<Tally> falseIncidents(Sieve sieve) {
         var places = new HashMap<PartitionId, NodeId>(); // never iterated
         var down = new HashSet<NodeId>(); // never iterated
@@ -63,7 +64,7 @@ final class AmongPeers {
 
     private record Epoch(NodeId by, long number) {}
 
-    /// How many operations of their log peers took back. One that several peers had counts once.
+    /// Counts log operations that peers rolled back. An operation on several peers counts once.
     static Supplier<Tally> discarded(Sieve sieve) {
         var discarded = new HashMap<Epoch, BitSet>(); // never iterated
         var count = new long[1];

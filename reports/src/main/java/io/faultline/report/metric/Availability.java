@@ -17,13 +17,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// How many partitions were available, or were taken to be, at which time.
+/// Computes shard availability metrics from a run's trace: time-weighted fractions of shards that
+/// were serving or considered healthy, and peak counts of unhealthy shards and deferred recoveries.
 final class Availability {
 
     private Availability() {}
 
-    /// Which share of the partitions was taken to be healthy, on average over the time from the
-    /// first observation to the last.
+    /// Measures the fraction of shards considered healthy, averaged over the time from the first
+    /// observation to the last.
     static Supplier<Ratio> healthy(Sieve sieve) {
         var time = new WeightedTime(sieve);
         var placed = new HashSet<PartitionId>();
@@ -59,10 +60,10 @@ final class Availability {
         }
     }
 
-    /// The chance that a partition which is up is also taken to be healthy, at any time from the
-    /// first observation to the last (P_A of Chen, Toueg and Aguilera, 2002). Mistakes that stand
-    /// when the run ends count as far as they go. A partition that waits for its recovery although
-    /// it is up again counts, too: the coordinator is mistaken about it.
+    /// Measures the probability that a shard which is up is also considered healthy (P_A of Chen,
+    /// Toueg and Aguilera, 2002), from the first observation to the last. False suspicions that are
+    /// still open count up to the end of the run. A shard that is up again but still awaits its
+    /// recovery also counts as a mistake of the coordinator.
     static Supplier<Ratio> accuracy(Sieve sieve) {
         var accuracy = new Accuracy(sieve);
         var course = sieve.course();
@@ -115,9 +116,8 @@ final class Availability {
         }
     }
 
-    /// Which share of the time partitions serve no client: they are down or cut off, they are
-    /// declared failed, or all operations are refused for a recovery. So a slow detector costs some
-    /// of it, and a hasty one, too.
+    /// Measures the fraction of time in which shards serve no client: they are down, cut off,
+    /// declared failed or paused for a recovery. Both slow and overeager detectors increase it.
     static Supplier<Ratio> out(Sieve sieve) {
         var out = new Out(sieve);
         var course = sieve.course();
@@ -140,7 +140,7 @@ final class Availability {
         return out.time::share;
     }
 
-    /// Which partitions serve no client at the moment.
+    /// Tracks the shards that currently serve no client.
     private static final class Out {
         private final Set<PartitionId> placed = new HashSet<>();
         private final Set<PartitionId> down = new HashSet<>();
@@ -170,7 +170,7 @@ final class Availability {
         }
     }
 
-    /// How many recoveries were put off at most at one time.
+    /// Measures the peak number of deferred recoveries.
     static Supplier<Most> mostQueued(Sieve sieve) {
         var queue = new HashSet<PartitionId>();
         var peak = new PeakTracker(sieve);
@@ -197,7 +197,7 @@ final class Availability {
         return peak::most;
     }
 
-    /// How many partitions were suspected or failed at most at one time.
+    /// Measures the peak number of suspected or failed shards.
     static Supplier<Most> mostUnhealthy(Sieve sieve) {
         var unhealthy = new HashSet<PartitionId>();
         var peak = new PeakTracker(sieve);

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Computes the metrics of client calls. All metrics of a run share one instance, so its calls are
-/// timed once, and again only if the run has continued.
+/// Computes latency, error rate and outage metrics from the calls that client programs made in a
+/// run. All metrics of a run share one instance, which caches the timed calls until the trace
+/// grows.
 final class CallStatistics {
 
     private List<TimedCall> calls = List.of();

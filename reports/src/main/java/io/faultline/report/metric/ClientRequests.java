@@ -13,19 +13,20 @@ import io.faultline.model.observation.RequestObserved.RequestShed;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/// What clients ask for, and what it costs them and the system.
+/// Computes the metrics of simulated client requests from a run's trace: offered load, retries,
+/// late responses, rejected operations and the time that circuit breakers stay open.
 final class ClientRequests {
 
     private ClientRequests() {}
 
-    /// How often clients have asked in all. It is known of a request when it has ended.
+    /// Counts client attempts, including retries. They are counted when the request ends.
     static Supplier<Tally> sent(Sieve sieve) {
         var count = new long[1];
         attempts(sieve, attempts -> count[0] += attempts);
         return () -> new Tally(count[0]);
     }
 
-    /// The amplification of the load, which is attempts per request, is 1 over what is left.
+    /// Measures the fraction r of attempts that are retries. Load amplification is 1 / (1 - r).
     static Supplier<Ratio> repeated(Sieve sieve) {
         var repeated = new long[1];
         var sent = new long[1];
@@ -54,8 +55,7 @@ final class ClientRequests {
                 });
     }
 
-    /// Answers that came to clients that no longer waited for them, so that the work was done in
-    /// vain.
+    /// Measures the fraction of responses that arrived after the client had stopped waiting.
     static Supplier<Ratio> wasted(Sieve sieve) {
         var wasted = new long[1];
         var answers = new long[1];
@@ -73,7 +73,7 @@ final class ClientRequests {
         return () -> new Ratio(wasted[0], answers[0]);
     }
 
-    /// How many operations partitions did not do although they could.
+    /// Counts operations that shards rejected or shed.
     static Supplier<Tally> rejected(Sieve sieve) {
         var count = new long[1];
         var course = sieve.course();
@@ -84,10 +84,10 @@ final class ClientRequests {
         return () -> new Tally(count[0]);
     }
 
-    /// The breaker of clients in one place.
+    /// Identifies the circuit breaker that the clients on one node keep for one shard.
     private record Breaker(PartitionId partition, NodeId clients) {}
 
-    /// How long circuit breakers took to close again, trials in between included.
+    /// Measures how long circuit breakers took to close again, including half-open trials.
     static Supplier<Samples> breakers(Sieve sieve) {
         var open =
                 new Lasting<Breaker>(

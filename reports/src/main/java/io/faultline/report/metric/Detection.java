@@ -12,12 +12,12 @@ import java.util.HashSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// How soon and how rightly partitions are suspected and declared failed.
+/// Computes failure detector metrics from a run's trace: how quickly shards are suspected and
+/// declared failed, and how often wrongly.
 ///
-/// A partition that is down counts from when it went down, or from when it was last restored. One
-/// that is up counts from the first report of the streak if the script of the scenario plays the
-/// fault; else the suspicion is a mistake. So every suspicion, and every failure, has a latency or
-/// is false.
+/// Latency counts from when the shard went down or was last restored. For a shard that is up but
+/// has a scripted fault, it counts from the first of the consecutive failure reports. Any other
+/// suspicion or declared failure is a false positive.
 final class Detection {
 
     private Detection() {}
@@ -82,7 +82,7 @@ final class Detection {
         return sieve.takes(entry, change.partition()) && sieve.is(reason, change.reason());
     }
 
-    /// Suspicions that were withdrawn, or that stand when the run ends, have no length.
+    /// Measures the time from SUSPECTED to FAILED. Withdrawn and still open suspicions are omitted.
     static Supplier<Samples> confirmation(Sieve sieve) {
         var course = sieve.course();
         var samples = new Samples();
@@ -101,11 +101,11 @@ final class Detection {
         return () -> samples;
     }
 
-    /// A suspicion of a partition that is up.
+    /// A false suspicion: the shard is up.
     private record Mistake(long since, StatusReason reason) {}
 
-    /// How long mistakes last (T_M of Chen, Toueg and Aguilera, *On the quality of service of
-    /// failure detectors*, 2002). One that stands when the run ends has no length.
+    /// Measures the duration of false suspicions (T_M of Chen, Toueg and Aguilera, *On the quality
+    /// of service of failure detectors*, 2002). Those still open when the run ends are omitted.
     static Supplier<Samples> mistakes(Sieve sieve) {
         var course = sieve.course();
         var samples = new Samples();
@@ -138,8 +138,8 @@ final class Detection {
         return () -> samples;
     }
 
-    /// From one mistake to the next (T_MR of Chen, Toueg and Aguilera, 2002). The time before the
-    /// first and after the last has no end within the run and is left out, so short runs make
+    /// Measures the time between false suspicions (T_MR of Chen, Toueg and Aguilera, 2002). The
+    /// intervals before the first and after the last are censored and omitted, so short runs make
     /// detectors look worse than they are.
     static Supplier<Samples> recurrence(Sieve sieve) {
         var samples = new Samples();
@@ -160,8 +160,8 @@ final class Detection {
         return () -> samples;
     }
 
-    /// What it costs that a detector does not wait for short stalls to pass, as [Comebacks] defines
-    /// it.
+    /// Counts shards that were declared failed during a stall that then ended by itself, as defined
+    /// by [Comebacks].
     static Supplier<Tally> unnecessary(Sieve sieve) {
         var count = new long[1];
         var taken = new HashSet<Integer>();
@@ -180,8 +180,8 @@ final class Detection {
         return () -> new Tally(count[0]);
     }
 
-    /// How many mistakes there are in a day in which a partition is up (λ_M of Chen, Toueg and
-    /// Aguilera, 2002). Where none was seen, it is known that there are few if the time was long.
+    /// Measures false suspicions per day of shard uptime (λ_M of Chen, Toueg and Aguilera, 2002).
+    /// Even a count of zero gives an upper bound, which tightens with the uptime.
     static Supplier<Frequency> mistakeRate(Sieve sieve) {
         var mistakes = falseSuspicions(sieve);
         var accuracy = Availability.accuracy(sieve);

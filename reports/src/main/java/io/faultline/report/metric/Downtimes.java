@@ -14,7 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// How long members, jobs or the whole system do not do what they are there for.
+/// Computes downtime metrics from a run's trace: how long self-stopped members serve no clients,
+/// jobs run nowhere, and the monitor reports the system as unhealthy.
 final class Downtimes {
 
     private Downtimes() {}
@@ -40,14 +41,14 @@ final class Downtimes {
         };
     }
 
-    /// How long no partition did a job.
+    /// Measures how long no shard was running a job.
     static Supplier<Samples> jobs(Sieve sieve) {
         var idle = new Lasting<String>(sieve, (_, _) -> true);
         Map<String, Integer> doing = new HashMap<>(); // looked up, never iterated
         var course = sieve.course();
         course.on(JobStopped.class)
                 .then((entry, stopped) -> {
-                    // At the start, one partition does it.
+                    // Initially, one shard runs each job.
                     if (doing.merge(stopped.job(), 0, (some, _) -> some - 1) == 0) {
                         idle.be(stopped.job(), true, entry);
                     }
@@ -60,8 +61,8 @@ final class Downtimes {
         return idle;
     }
 
-    /// How long a monitor found the system in another state than healthy, from poll to poll. What
-    /// lasts to the end of the run has no length.
+    /// Measures, from poll to poll, how long a monitor reported the system as not healthy. A period
+    /// that lasts to the end of the run is omitted.
     static Supplier<Samples> unhealthy(Sieve sieve) {
         var samples = new Samples();
         var spell = new Spell();
@@ -80,7 +81,7 @@ final class Downtimes {
         return () -> samples;
     }
 
-    /// A time in which something is wrong; none as long as it has no beginning.
+    /// The current unhealthy period; `since` is null while the system is healthy.
     private static final class Spell {
         SimTime since;
         HealthLevel worst;

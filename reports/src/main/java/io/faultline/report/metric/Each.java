@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/// Each observation of one kind, and by what these can be told apart: what most metrics count, or
-/// take a span from.
+/// A fluent builder for metrics over all trace events (observations) of one type. It filters the
+/// events by predicate and by tag, then counts them, sums a field or samples a duration. Most
+/// entries of [Metrics] are defined with it.
 final class Each<T> {
 
     private final Class<T> kind;
@@ -32,12 +33,12 @@ final class Each<T> {
         tests.add(test);
     }
 
-    /// What concerns the run as a whole.
+    /// Selects observations that concern the run as a whole.
     static <T> Each<T> each(Class<T> kind) {
         return new Each<>(kind, Tag.OF_RUN, (sieve, entry, _) -> sieve.takes(entry));
     }
 
-    /// What concerns a partition.
+    /// Selects observations that concern one shard.
     static <T> Each<T> each(Class<T> kind, Function<T, PartitionId> partition) {
         return new Each<>(
                 kind,
@@ -45,35 +46,35 @@ final class Each<T> {
                 (sieve, entry, seen) -> sieve.takes(entry, partition.apply(seen)));
     }
 
-    /// Leaves out what does not count.
+    /// Keeps only the observations that match the predicate.
     Each<T> when(Predicate<T> counts) {
         this.counts = counts;
         return this;
     }
 
-    /// They have tags that can be told from the run.
+    /// Declares tags whose values are derived from the state of the run.
     Each<T> by(Tag... more) {
         tags.addAll(List.of(more));
         return this;
     }
 
-    /// They have a tag themselves.
+    /// Declares a tag whose value is read from the observation.
     Each<T> by(Tag tag, Function<T, ?> value) {
         tests.add((sieve, _, seen) -> sieve.is(tag, value.apply(seen)));
         return by(tag);
     }
 
-    /// How many there are.
+    /// Counts the observations.
     Measure<Tally> count() {
         return tally(sum -> _ -> sum[0]++);
     }
 
-    /// As [#count], in a run.
+    /// Starts [#count] on one run.
     Supplier<Tally> in(Sieve sieve) {
         return count().begin().apply(sieve);
     }
 
-    /// How many there are, if one stands for several.
+    /// Sums a number over the observations.
     Measure<Tally> sum(ToLongFunction<T> times) {
         return tally(sum -> seen -> sum[0] += times.applyAsLong(seen));
     }
@@ -89,7 +90,7 @@ final class Each<T> {
                 .of(kind);
     }
 
-    /// How long something took that each of them says.
+    /// Samples a duration from each observation.
     Measure<Samples> span(Function<T, Duration> span) {
         return Measure.latency(
                         List.copyOf(tags),

@@ -4,27 +4,27 @@ import org.apache.commons.math3.distribution.ChiSquaredDistribution;
 
 import java.util.OptionalDouble;
 
-/// How often something happened in a known time.
+/// The measured value of a rate metric: an event count over an exposure time. Reports it per day,
+/// with one-sided 95% Poisson confidence bounds.
 ///
-/// @param count how often
-/// @param micros in how many microseconds; those of several things at a time add up
+/// @param count the number of events
+/// @param micros the exposure time in microseconds, summed over everything that was observed
 public record Frequency(long count, long micros) implements Measurement {
 
     private static final double CONFIDENCE = 0.95;
     private static final double MICROS_A_DAY = 86_400e6;
 
-    /// How often in a day.
+    /// Returns the events per day.
     public double aDay() {
         return aDay(count);
     }
 
-    /// The least that is likely, in a day. With a confidence of 95 %, it happens more often, if it
-    /// happens at a constant rate.
+    /// Returns the lower 95% confidence bound per day, assuming a constant rate.
     public double leastADay() {
         return count == 0 ? 0 : aDay(quantile(2.0 * count, 1 - CONFIDENCE));
     }
 
-    /// The most that is likely, in a day: three times in the whole time if it was not seen.
+    /// Returns the upper 95% confidence bound per day; with no events, this is the rule of three.
     public double mostADay() {
         return aDay(quantile(2.0 * count + 2, CONFIDENCE));
     }

@@ -6,13 +6,14 @@ import io.faultline.report.course.Handlers.Pair;
 import java.util.HashSet;
 import java.util.function.Supplier;
 
-/// What comes of it that handlers believe different things.
+/// Computes split-brain metrics for runs with several fault handlers, each with its own view of
+/// shard health: dual-primary time, diverging views and conflicting recoveries.
 final class HandlerViews {
 
     private HandlerViews() {}
 
-    /// How long two handlers who could not talk to each other both took themselves for the quorum,
-    /// each having given up a partition that the other had not.
+    /// Measures how long two mutually unreachable handlers both believed they had a quorum, each
+    /// having given up on a shard that the other had not.
     static Supplier<Samples> dualPrimary(Sieve sieve) {
         var both = new Lasting<Pair>(sieve, (pair, _) -> sieve.is(Tag.HANDLERS, pair));
         var handlers = sieve.course().handlers();
@@ -22,7 +23,7 @@ final class HandlerViews {
         return both;
     }
 
-    /// How often two handlers came to believe different things of the partitions.
+    /// Counts how often two handlers' views of the shards diverged.
     static Supplier<Tally> disagreements(Sieve sieve) {
         var count = new long[1];
         var disagreeing = new HashSet<Pair>();
@@ -41,8 +42,8 @@ final class HandlerViews {
         return () -> new Tally(count[0]);
     }
 
-    /// How often a handler would have recovered a partition which was up, and which a handler out
-    /// of its reach had not given up.
+    /// Counts how often a handler would have recovered a shard that was up and that an unreachable
+    /// handler had not given up on.
     static Supplier<Tally> conflicts(Sieve sieve) {
         var count = new long[1];
         var course = sieve.course();

@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/// Spans of time that begin and end, of several things at once. What lasts to the end of the run
-/// counts up to its last observation: it must not be missed.
+/// Collects duration samples for a latency metric by tracking, per key, the intervals in which a
+/// condition holds (for example, a circuit breaker is open). An interval that is still open counts
+/// up to the run's last observation, so that a permanent outage is not missed.
 ///
-/// @param <K> what something is so of
+/// @param <K> identifies the subject of the condition
 final class Lasting<K> implements Supplier<Samples> {
 
     private final Sieve sieve;
@@ -21,20 +22,19 @@ final class Lasting<K> implements Supplier<Samples> {
     private final Map<K, Trace.Entry> begun = new LinkedHashMap<>();
     private boolean countsInstants = true;
 
-    /// @param which whether what is so of one of them belongs to the part of the run, as far as
-    ///   place goes, and it was so from an entry on
+    /// @param which selects intervals by their key and the trace entry that opened them
     Lasting(Sieve sieve, BiPredicate<K, Trace.Entry> which) {
         this.sieve = sieve;
         this.which = which;
     }
 
-    /// Leaves out what is so only within an instant.
+    /// Omits zero-length intervals.
     Lasting<K> lasting() {
         countsInstants = false;
         return this;
     }
 
-    /// From an entry on it is so, or not.
+    /// Records whether the condition holds for a key from this entry on.
     void be(K of, boolean so, Trace.Entry entry) {
         if (so) {
             begun.putIfAbsent(of, entry);
@@ -46,7 +46,7 @@ final class Lasting<K> implements Supplier<Samples> {
         }
     }
 
-    /// What there was so far.
+    /// Returns the durations so far, including those of open intervals.
     @Override
     public Samples get() {
         var all = Samples.merge(List.of(over));

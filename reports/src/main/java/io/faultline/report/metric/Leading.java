@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// How members elect a leader, and for how long they are without one.
+/// Computes leader election and membership metrics from a run's trace: elections, terms, leader
+/// changes, leaderless time, gaps between commits and the lifetime of views.
 final class Leading {
 
     private Leading() {}
 
-    /// How often a member stood for election. Where there are no votes, each new leader counts.
+    /// Counts candidacies. In protocols without voting, each new leader counts.
     static Supplier<Tally> elections(Sieve sieve) {
         var count = new long[1];
         var stood = new HashMap<NodeId, Long>(); // in which term last; never iterated
@@ -44,7 +45,7 @@ final class Leading {
         return () -> new Tally(count[0]);
     }
 
-    /// How often another member began to lead than the one that had begun before it.
+    /// Counts how often leadership passed to a different member.
     static Supplier<Tally> changes(Sieve sieve) {
         var count = new long[1];
         var last = new NodeId[1];
@@ -63,7 +64,7 @@ final class Leading {
         return () -> new Tally(count[0]);
     }
 
-    /// How many terms began: with a leader, or with a member that wanted to lead.
+    /// Counts the terms that had a leader or a candidate.
     static Supplier<Tally> terms(Sieve sieve) {
         var count = new long[1];
         var begun = new HashSet<Long>();
@@ -78,9 +79,8 @@ final class Leading {
         return () -> new Tally(count[0]);
     }
 
-    /// How long members have no leader: from the true beginning of the fault that takes the old one
-    /// away, or the start of the run, until a majority follows the next one, or the old one is
-    /// back.
+    /// Measures leaderless time: from the start of the run, or the actual start of the fault that
+    /// removes the leader, until a majority follows a new leader or the old one is back.
     static Supplier<Samples> leaderless(Sieve sieve) {
         var gap = new Gap(sieve);
         var leaders = sieve.course().leaders();
@@ -88,7 +88,7 @@ final class Leading {
         return gap::soFar;
     }
 
-    /// The time without a leader that is not over; there is one at the start.
+    /// Tracks the current leaderless period. Every run starts in one.
     private static final class Gap {
         private final Sieve sieve;
         private final Samples samples = new Samples();
@@ -126,7 +126,7 @@ final class Leading {
         }
     }
 
-    /// How long nothing is committed, whichever member leads.
+    /// Measures the time between commits, under any leader.
     static Supplier<Samples> commitGaps(Sieve sieve) {
         var gaps = new Lasting<Class<?>>(sieve, (_, _) -> true);
         var course = sieve.course();
@@ -138,8 +138,8 @@ final class Leading {
         return gaps;
     }
 
-    /// How long views last: from when the first member goes by one until the first goes by the
-    /// next. What lasts to the end of the run is left out.
+    /// Measures the time from the first installation of a view to the first installation of the
+    /// next. The last view is omitted.
     static Supplier<Samples> views(Sieve sieve) {
         var samples = new Samples();
         var last = new Newest();

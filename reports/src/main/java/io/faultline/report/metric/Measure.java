@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// How a metric is measured.
+/// The definition of a built-in metric: its family (latency, count, peak, fraction or rate), its
+/// tags, and the function that computes it from a run's trace.
 ///
-/// @param tags by what its finds can be told apart
-/// @param kind what there must be to measure anything
-/// @param begin begins to measure what belongs to a part of a run
-/// @param isDrawn whether the distribution is drawn beside others, if it has one
+/// @param tags the tags by which the metric can be filtered
+/// @param kind the observation type without which a run has nothing to measure
+/// @param begin starts measuring the part of a run that a filter selects
+/// @param isDrawn whether reports chart the distribution, if there is one
 record Measure<M extends Measurement>(
         Family family,
         List<Tag> tags,
@@ -44,7 +45,7 @@ record Measure<M extends Measurement>(
         return new Measure<>(Family.RATE, tags, begin);
     }
 
-    /// Where there is nothing of a kind, or of a part of the model, there is nothing to measure.
+    /// Restricts the metric to runs that contain observations of this type.
     Measure<M> of(Class<?> kind) {
         return new Measure<>(family, tags, kind, begin, isDrawn);
     }

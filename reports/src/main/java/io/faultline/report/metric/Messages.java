@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// What becomes of messages that arrive. Of what programs send, all that arrives from one node on
-/// another within a second is one observation.
+/// Computes the count and the delay of messages that the simulated network delivered. For real
+/// programs, the trace aggregates each second of traffic between two nodes into one observation.
 final class Messages {
 
     private Messages() {}
@@ -19,7 +19,7 @@ final class Messages {
         return () -> new Tally(count[0]);
     }
 
-    /// How long they travel; what arrives within a second counts with its mean.
+    /// Samples message delays. Each aggregated message counts with the mean delay of its second.
     static Supplier<Samples> delays(Sieve sieve) {
         var samples = new Samples();
         on(

@@ -100,8 +100,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/// What every run measures, in the order in which reports list it: latencies, counts, peaks, shares
-/// and rates.
+/// The catalogue of built-in metrics that are computed from the trace of a simulation run. Each
+/// constant has a description and a definition. They are in report order: latencies, counts, peaks,
+/// fractions and rates.
 public enum Metrics implements Metric {
     SUSPICION_LATENCY(
             "time from the actual start of a fault to SUSPECTED; excludes false suspicions, which"
@@ -558,7 +559,7 @@ public enum Metrics implements Metric {
                 .undrawn();
     }
 
-    /// How many failures were avoided, of so many.
+    /// Defines the ratio of avoided failures to the given denominator.
     private static Measure<Ratio> prophecies(ToLongFunction<Prophecies> of) {
         return share(
                         Tag.and(OF_RUN, NODE),

@@ -5,16 +5,17 @@ import io.faultline.report.text.Kinds;
 
 import java.util.function.Supplier;
 
-/// A metric of your own, for which there is a door for each family.
+/// The base of the extension points for custom metrics: [OwnCount], [OwnLatency], [OwnPeak] and
+/// [OwnShare].
 ///
-/// A kind is a record. Thresholds name it by its class, with its components in parentheses if it
-/// has any, and it is measured, and stands in reports, if one does.
+/// An implementation is a record. A threshold refers to it by class name, followed by its
+/// components in parentheses if it has any. It is measured and reported only if a threshold does.
 ///
-/// @param <M> what is found
+/// @param <M> the type of the measured value
 public sealed interface OwnMetric<M extends Measurement> extends Metric
         permits OwnCount, OwnLatency, OwnPeak, OwnShare {
 
-    /// Its full name, by which thresholds call it.
+    /// Returns the full name by which thresholds refer to this metric.
     default String name() {
         return Kinds.ownName(this);
     }
@@ -27,9 +28,8 @@ public sealed interface OwnMetric<M extends Measurement> extends Metric
     @Override
     M of(Trace trace);
 
-    /// Begins to measure a run; unless this is written, too, [#of] is asked anew whenever the
-    /// measurement is looked at. A kind that has tags has to write it, and leave out what the sieve
-    /// does not take.
+    /// Starts measuring a run incrementally. By default, [#of] is called again each time the value
+    /// is read. A metric with tags must override this and skip whatever the filter rejects.
     default Fold<M> begin(Sieve sieve) {
         return Fold.anew(() -> of(sieve.trace()));
     }

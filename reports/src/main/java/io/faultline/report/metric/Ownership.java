@@ -10,23 +10,25 @@ import java.util.HashSet;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/// Who serves buckets, and who no longer should.
+/// Computes the metrics of bucket ownership (a bucket is the unit of data assigned to a shard): how
+/// long buckets are unserved, served twice, under-replicated or in doubt during a migration, and
+/// how many writes a takeover loses.
 final class Ownership {
 
     private Ownership() {}
 
-    /// For how long no partition served a bucket that clients and the controller can reach: its
-    /// owner is down or cut off, and no other has taken it over yet. One that is lost stays so.
+    /// Measures how long a bucket was unserved: its owner is down or cut off, and no reachable
+    /// shard has taken it over yet. A lost bucket stays unserved.
     static Supplier<Samples> orphaned(Sieve sieve) {
         return lasting(sieve, (buckets, bucket) -> !buckets.isServed(bucket));
     }
 
-    /// For how long a partition went on serving a bucket that another had taken over.
+    /// Measures how long a shard kept serving a bucket that another had taken over.
     static Supplier<Samples> stale(Sieve sieve) {
         return lasting(sieve, (buckets, bucket) -> !buckets.stale(bucket).isEmpty());
     }
 
-    /// For how long a bucket had fewer replicas than at the start, as far as the controller knew.
+    /// Measures how long a bucket had fewer replicas than at the start, in the controller's view.
     static Supplier<Samples> underReplicated(Sieve sieve) {
         return lasting(sieve, Buckets::lacksReplicas);
     }
@@ -38,7 +40,7 @@ final class Ownership {
         return spells;
     }
 
-    /// How often a bucket came to be served by two partitions.
+    /// Counts how often two shards started serving the same bucket at once.
     static Supplier<Tally> duplicated(Sieve sieve) {
         var twice = new HashSet<Integer>();
         var count = new long[1];
@@ -53,8 +55,8 @@ final class Ownership {
         return () -> new Tally(count[0]);
     }
 
-    /// How much of what was written to a bucket was lost when a replica took over that lagged: the
-    /// time from the last write that it had to the last one before it took over.
+    /// Measures the window of writes lost when a lagging replica takes over: the time from the last
+    /// write that it has to the last write before the takeover.
     static Supplier<Samples> writesLost(Sieve sieve) {
         var samples = new Samples();
         var course = sieve.course();
@@ -68,10 +70,10 @@ final class Ownership {
         return () -> samples;
     }
 
-    /// A partition that does not know what has become of a bucket.
+    /// A shard that awaits the outcome of a bucket's migration.
     private record Doubt(PartitionId partition, int bucket) {}
 
-    /// How long partitions do not know whether a bucket has become theirs.
+    /// Measures the time from a shard's promise in a migration until it learns the outcome.
     static Supplier<Samples> inDoubt(Sieve sieve) {
         var doubts =
                 new Lasting<Doubt>(sieve, (doubt, since) -> sieve.isAt(since, doubt.partition()));

@@ -6,29 +6,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Tables of percentiles in milliseconds, as HdrHistogram prints them. For each, the library looks
-/// five times at all values that it could tell from each other; this looks at the samples, once.
+/// Formats latency samples as HdrHistogram's percentile distribution table, in milliseconds. The
+/// library scans all histogram buckets five times per table; this class works from the samples
+/// directly, which is faster.
 public final class PercentileTable {
 
     private static final int STEPS_PER_HALVING = 5;
     private static final double ALL = 100;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /// Up to here a double has a time in milliseconds to the nanosecond.
+    /// The limit below which a double holds a time in milliseconds with nanosecond precision.
     private static final long MOST_EXACT = 1_000_000_000_000_000L;
 
-    /// Knows which values it would not tell from each other. Nothing is recorded in it.
+    /// Used only to round values to the library's resolution. Nothing is recorded in it.
     private static final Histogram VALUES = new Histogram(3);
 
     private static final int SUB_BUCKETS = 2048;
     private static final int SUB_BUCKET_BITS = 11;
 
-    /// Those at which lines are due. They are the same for all distributions, as far as these go.
+    /// The percentiles that get a row. Extended on demand and shared by all tables.
     private final List<Level> levels = new ArrayList<>(List.of(Level.of(0)));
 
-    /// @param percent so many of the samples are not larger
-    /// @param share the same as it is printed
-    /// @param tail of how many samples one is larger, as it is printed
+    /// @param percent the percentile
+    /// @param share the percentile as a formatted fraction
+    /// @param tail the formatted value of 1 / (1 - fraction)
     private record Level(double percent, String share, String tail) {
 
         static Level of(double percent) {
@@ -39,17 +40,17 @@ public final class PercentileTable {
                     String.format(Locale.US, " %14.2f\n", 1 / (1 - share)));
         }
 
-        /// The steps become half as large whenever half of the rest is left.
+        /// The step size halves whenever the distance to 100% has halved.
         Level next() {
             long halvings = (long) (Math.log(ALL / (ALL - percent)) / Math.log(2)) + 1;
             return of(percent + ALL / (STEPS_PER_HALVING * (long) Math.pow(2, halvings)));
         }
     }
 
-    /// So many samples are at a value, as far as the library tells values from each other.
+    /// The number of samples that round to one histogram value.
     private record Count(long value, long count) {}
 
-    /// The table of some samples; there must be one at least.
+    /// Formats the table. There must be at least one sample.
     public String of(Samples samples) {
         var counts = new ArrayList<Count>();
         samples.forEach((nanos, count) -> {
@@ -114,7 +115,7 @@ public final class PercentileTable {
         return levels.get(index);
     }
 
-    /// How many buckets of twice the size of the one before it takes up to a value.
+    /// Returns the number of power-of-two buckets needed to cover a value.
     private static int buckets(long value) {
         return Math.max(1, Long.SIZE - Long.numberOfLeadingZeros(value) - SUB_BUCKET_BITS + 1);
     }

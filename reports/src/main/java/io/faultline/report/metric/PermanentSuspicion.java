@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// From the true beginning of a fault to the suspicion that is not withdrawn any more: the
-/// detection time T_D of Chen, Toueg and Aguilera (*On the quality of service of failure
-/// detectors*, 2002), whose crashes last for ever. Here a suspicion is permanent if it stands when
-/// the partition is up again or restored, or when the run ends.
+/// Measures a failure detector's detection time: from the actual start of a fault to the suspicion
+/// that is never withdrawn. This is T_D of Chen, Toueg and Aguilera (*On the quality of service of
+/// failure detectors*, 2002), who assume permanent crashes. Here a suspicion is permanent if it is
+/// still open when the shard is up again or restored, or when the run ends.
 ///
-/// An outage has one, or none if the partition is not suspected at its end; every suspicion has its
-/// own `suspicion.latency`. It is 0 if the partition was suspected by mistake before it went down.
+/// An outage yields at most one sample, whereas `suspicion.latency` has one per suspicion. The
+/// sample is 0 if the shard was already falsely suspected when it went down.
 final class PermanentSuspicion {
 
     private final Sieve sieve;
@@ -69,7 +69,7 @@ final class PermanentSuspicion {
         switch (change.to()) {
             case SUSPECTED -> {
                 suspected.put(partition, change.reason());
-                // A partition that is up may have a fault that the script plays.
+                // A shard that is up may have a scripted fault.
                 if (since.containsKey(partition)) {
                     stand(entry, partition, now - since.get(partition));
                 } else {
@@ -91,7 +91,7 @@ final class PermanentSuspicion {
         var partition = change.partition();
         suspected.remove(partition);
         if (!since.containsKey(partition)) {
-            // What the script played is over.
+            // The scripted fault is over.
             settle(partition);
             return;
         }

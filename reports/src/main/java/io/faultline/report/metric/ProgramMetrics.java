@@ -13,8 +13,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The metrics that only runs of programs have. All but `lines.printed` are computed from the calls
-/// that clients print.
+/// The built-in metrics that exist only for runs of real programs: client latency, outage length,
+/// error rate and printed lines. All but `lines.printed` are computed from the calls that client
+/// programs log to their output.
 public enum ProgramMetrics implements Metric {
     CLIENT_LATENCY(
             "time from a program's call until its response. A failed call counts as if it were"

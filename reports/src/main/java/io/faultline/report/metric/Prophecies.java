@@ -18,12 +18,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What has come of predictions so far: failures that were avoided or not, and moves for nothing.
+/// Counts the outcomes of failure prediction in a run, in which nodes move off machines that are
+/// predicted to fail: avoided failures (true positives), missed failures (false negatives) and
+/// wasted moves (false positives).
 final class Prophecies {
 
     private final Sieve sieve;
 
-    // Of each node, the moves that no failure has followed yet, and whether they count.
+    // Per node, the moves that no failure has followed yet, and whether the filter selects each.
     private final SortedMap<String, Deque<Boolean>> moves = new TreeMap<>();
     private int avoided;
     private int missed;
@@ -32,14 +34,14 @@ final class Prophecies {
         this.sieve = sieve;
     }
 
-    /// Begins to look.
+    /// Subscribes to a run and derives a measurement from the counts.
     static <M extends Measurement> Supplier<M> begin(Sieve sieve, Function<Prophecies, M> found) {
         var seen = new Prophecies(sieve);
         sieve.course().on(PredictionObserved.class).then(seen::see);
         return () -> found.apply(seen);
     }
 
-    /// How long before a failure it was foreseen, of those that were avoided.
+    /// Measures the time from the start of a move to the failure that it avoided.
     static Supplier<Samples> lead(Sieve sieve) {
         var samples = new Samples();
         var begun = new HashMap<NodeId, SimTime>(); // never iterated
@@ -74,12 +76,12 @@ final class Prophecies {
         return sieve.takes(entry) && sieve.is(Tag.NODE, node);
     }
 
-    /// Failures that struck machines which nodes had left in time.
+    /// Failures of machines that their nodes had left in time.
     int avoided() {
         return avoided;
     }
 
-    /// Failures that struck nodes.
+    /// Failures of machines that still hosted their node.
     int missed() {
         return missed;
     }

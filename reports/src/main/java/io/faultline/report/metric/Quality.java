@@ -14,22 +14,23 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How well one controller judges one partition, or several: the measures of Chen, Toueg &
-/// Aguilera, _On the quality of service of failure detectors_, 2002, with the spans that the
-/// beginning of a fault or the end of the run cut short.
+/// The quality of service of a failure detector for one or more (controller, shard) pairs:
+/// detection time, mistake duration, mistake rate and query accuracy, as in Chen, Toueg & Aguilera,
+/// _On the quality of service of failure detectors_, 2002. Intervals that are cut short, for
+/// example by the end of the run, are kept as censored samples.
 public final class Quality {
 
-    /// From the beginning of a fault to the suspicion that stands: T_D.
+    /// T_D: the time from the start of a fault to the permanent suspicion.
     private final Spells detection = new Spells();
 
-    /// From a mistake to its correction: T_M.
+    /// T_M: the time from a false suspicion to its withdrawal.
     private final Spells mistakes = new Spells();
 
     private long up;
     private long trusted;
     private int begun;
 
-    /// How the coordinator whom a trace shows judges each partition.
+    /// Computes, per shard, the quality of the coordinator whose view the trace records.
     ///
     /// @param end when the run ended, in nanoseconds
     public static SortedMap<PartitionId, Quality> of(Trace trace, long end) {
@@ -58,7 +59,7 @@ public final class Quality {
         return pairs.computeIfAbsent(partition, _ -> new Pair(0));
     }
 
-    /// Of several pairs together.
+    /// Pools the measurements of several pairs.
     public static Quality merge(Collection<Quality> parts) {
         var all = new Quality();
         for (var part : parts) {
@@ -84,27 +85,27 @@ public final class Quality {
         return begun > 0 || trusted < up || detection.count() + detection.cut() > 0;
     }
 
-    /// How many mistakes there were.
+    /// The number of false suspicions.
     public int begun() {
         return begun;
     }
 
-    /// For how long partitions were up, in nanoseconds.
+    /// The total shard uptime, in nanoseconds.
     public long up() {
         return up;
     }
 
-    /// The share of that time in which they were taken to be healthy: P_A.
+    /// P_A: the fraction of the uptime in which shards were considered healthy.
     public double accuracy() {
         return up == 0 ? 1 : (double) trusted / up;
     }
 
-    /// How often there were mistakes while partitions were up: λ_M.
+    /// λ_M: the rate of false suspicions per shard uptime.
     public Frequency rate() {
         return new Frequency(begun, up / 1000);
     }
 
-    /// One controller and one partition, while the run goes on.
+    /// The state of one (controller, shard) pair while the trace is replayed.
     private static final class Pair {
 
         private static final long NEVER = -1;
@@ -161,7 +162,7 @@ public final class Quality {
             }
         }
 
-        /// @param began when that began which the change is about; now if it is a mistake
+        /// @param began the start of the fault behind the change, or `now` for a false suspicion
         void believed(StatusChanged change, long now, long began) {
             pass(now);
             isSuspected = change.to() != PartitionStatus.HEALTHY;
@@ -176,7 +177,7 @@ public final class Quality {
             if (isDown) {
                 detected = now - onset;
             } else if (began < now) {
-                // The script plays a fault.
+                // A scripted fault.
                 onset = began;
                 detected = now - began;
             } else {

@@ -11,13 +11,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.function.Supplier;
 
-/// What attempts to recover a partition come to.
+/// Computes shard recovery metrics from a run's trace: time to recover, time per recovery phase,
+/// number of attempts and success rate.
 final class Recovering {
 
     private Recovering() {}
 
-    /// How long partitions stay failed: waits for the lock, pauses and failed attempts included.
-    /// One that is still failed when the run ends has no length.
+    /// Measures how long shards stay failed, including lock waits, pauses and failed attempts.
+    /// Shards that are still failed when the run ends are omitted.
     static Supplier<Samples> latency(Sieve sieve) {
         if (sieve.phase().isPresent()) {
             return phase(sieve.phase().get(), sieve);
@@ -42,7 +43,7 @@ final class Recovering {
         return () -> samples;
     }
 
-    /// How long attempts were in a phase, whether they got beyond it or failed in it.
+    /// Measures how long attempts spent in a phase, whether they completed it or failed in it.
     static Supplier<Samples> phase(RecoveryPhase phase, Sieve sieve) {
         var samples = new Samples();
         var since = new HashMap<PartitionId, Long>();
@@ -64,8 +65,8 @@ final class Recovering {
         return () -> samples;
     }
 
-    /// An attempt begins with its first phase; one that fails before that, because operations would
-    /// not come to rest, counts when it is over.
+    /// Counts attempts when they enter their first phase. An attempt that fails earlier, because
+    /// in-flight operations did not drain, is counted when it ends.
     static Supplier<Tally> attempts(Sieve sieve) {
         var count = new long[1];
         var open = new HashSet<PartitionId>();

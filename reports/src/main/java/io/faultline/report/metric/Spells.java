@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/// Spans of time of which some were cut short: it is only known that they would have been at least
-/// so long. To leave those out, or to take them for whole ones, would make all look shorter than
-/// they are.
+/// A sample of durations in which some are right-censored: only a lower bound is known, for example
+/// because the run ended first. Dropping those, or treating them as complete, would bias the
+/// statistics low, so the mean and the percentiles use survival analysis.
 public final class Spells {
 
     private final List<Spell> all = new ArrayList<>();
@@ -27,18 +27,18 @@ public final class Spells {
         all.addAll(others.all);
     }
 
-    /// How many are whole.
+    /// The number of complete durations.
     public long count() {
         return all.stream().filter(Spell::isWhole).count();
     }
 
-    /// How many were cut short.
+    /// The number of censored durations.
     public long cut() {
         return all.size() - count();
     }
 
-    /// All time over the number of spans that ended by themselves: the most likely mean if they end
-    /// at a constant rate, and the plain mean if none was cut short. Nothing if none is whole.
+    /// Returns the total time divided by the number of complete durations, or empty if there are
+    /// none. This is the maximum likelihood estimate for an exponential distribution.
     public OptionalDouble mean() {
         long whole = count();
         return whole == 0
@@ -46,10 +46,10 @@ public final class Spells {
                 : OptionalDouble.of(all.stream().mapToDouble(Spell::nanos).sum() / whole);
     }
 
-    /// The span that so large a share do not exceed; nothing if too many were cut short before.
+    /// Returns the Kaplan-Meier percentile, or empty if too many durations were censored before it.
     ///
     /// Source: Kaplan & Meier, _Nonparametric estimation from incomplete observations_, JASA 53,
-    /// 1958. Without any that was cut short it is the percentile by nearest rank.
+    /// 1958. Without censoring it equals the nearest-rank percentile.
     public OptionalLong percentile(double percent) {
         var sorted = new ArrayList<>(all);
         sorted.sort(

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// A client's call, with the time for which it left the client without a response.
+/// One call of a client program, with the interval in which the client had no successful response.
+/// The client latency and outage metrics are computed from these.
 ///
 /// Omitting failed calls, or counting only the instant that a refusal takes, would make an outage
 /// look fast. So a failed call lasts until a retry would have returned.
@@ -33,10 +34,10 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
         CUT_OFF
     }
 
-    /// The calls of a run, in order of invocation.
+    /// Times the calls of a run, in order of invocation.
     ///
-    /// @param now how far the run has got
-    /// @param isOver whether it ends there; otherwise no duration exceeds its final value
+    /// @param now the current simulated time
+    /// @param isOver whether the run has ended; otherwise no duration exceeds its final value
     static List<TimedCall> in(List<ClientCall> calls, Trace trace, SimTime now, boolean isOver) {
         var timer = new CallTimer(trace, now, isOver);
         calls.forEach(timer::add);
