@@ -8,15 +8,15 @@ import io.faultline.model.leadership.Fixed;
 
 import java.util.List;
 
-/// Whole places have no power: all of their nodes stop at once, that of the coordinator included,
-/// and nothing can start them before the end of the fault. What a kind has of its own is what
-/// places those are.
+/// Shared behaviour of the faults that cut power to whole failure domains (racks, zones or
+/// regions). All nodes in them stop at once, including the coordinator's, and cannot restart until
+/// the fault ends. An implementation only names the domains.
 non-sealed interface Blackout extends Fault {
 
-    /// What its places are.
+    /// The level of the failure domains: rack, zone or region.
     Domain domain();
 
-    /// The names of the places.
+    /// The names of the domains that lose power.
     List<String> places();
 
     @Override
@@ -45,7 +45,7 @@ non-sealed interface Blackout extends Fault {
         return targets(world, effect);
     }
 
-    /// The names of the places, of which there is at least one.
+    /// Copies the names of the domains, of which there must be at least one.
     static List<String> named(String fault, List<String> places) {
         if (places.isEmpty()) {
             throw new IllegalArgumentException(fault + " must list at least one name");

@@ -8,7 +8,7 @@ import io.faultline.model.network.Verdict;
 
 import java.util.Optional;
 
-/// One TCP connection loses all its packets, as when its path through the network is broken.
+/// A fault that drops all packets of one TCP connection, as when its network path is broken.
 @Definition(
         "one TCP connection loses all packets until the fault ends, while other connections work."
             + " The connection is a random established one, or else the next that opens. Requires"

@@ -9,7 +9,8 @@ import io.faultline.model.network.Verdict;
 
 import java.util.Optional;
 
-/// One TCP connection is slow, so a retry on a new connection can overtake the first attempt.
+/// A fault that delays the packets of one TCP connection, so that a retry on a new connection can
+/// overtake the first attempt.
 @Definition(
         "the packets of one TCP connection are delayed in both directions, while other connections"
             + " are not. The connection is a random established one, or else the next that opens."

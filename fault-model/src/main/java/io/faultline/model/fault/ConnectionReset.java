@@ -7,7 +7,7 @@ import io.faultline.model.cluster.Node;
 
 import java.util.Optional;
 
-/// One TCP connection is reset, as by a firewall or a proxy that restarts.
+/// A fault that resets one TCP connection, as a firewall or a restarting proxy does.
 @Definition(
         "both ends of one TCP connection get a reset, and data in transit is lost. The connection"
                 + " is a random established one, or else the next that opens. Requires programs")

@@ -48,7 +48,7 @@ final class ConnectionTarget {
 
     /// Resets the connection.
     ///
-    /// @return stops waiting for one
+    /// @return an action that stops waiting for a connection
     Runnable reset() {
         return choose(flow -> {
             affect(flow);
@@ -58,7 +58,7 @@ final class ConnectionTarget {
 
     /// Applies a rule to each segment of the connection, in both directions.
     ///
-    /// @return ends that
+    /// @return an action that removes the rule
     Runnable disturb(Supplier<Verdict> rule) {
         var stopWaiting = choose(_ -> {});
         var uninstall = network.install((Envelope envelope) -> judge(envelope, rule));

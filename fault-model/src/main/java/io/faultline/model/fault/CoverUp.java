@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Nodes lie about partitions, as if those were alive (Byzantine witnesses): they send heartbeats
-/// in their names, and say nothing if they find them silent.
+/// A Byzantine fault in which nodes hide the failure of some shards: they forge those shards'
+/// heartbeats, and do not report them when they are silent.
 @Definition(
         "nodes falsely report shards as alive by forging their heartbeats. With `views`, they"
                 + " neither accuse those shards nor forward accusations. With `peers`, they send"

@@ -6,8 +6,8 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Disk.Defect;
 import io.faultline.model.cluster.Node;
 
-/// The disks of nodes do not write what they should: whatever they write during the fault is
-/// corrupt. That is not noticed before it is to be read.
+/// A fault that silently corrupts all data that nodes write to disk while it lasts. The corruption
+/// is detected only when the data is read.
 @Definition(
         "data written during the fault is corrupt; the corruption is discovered when the data is"
                 + " read")

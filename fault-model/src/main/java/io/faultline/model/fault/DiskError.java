@@ -6,8 +6,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Disk.Defect;
 import io.faultline.model.cluster.Node;
 
-/// The disks of nodes report errors: whatever they have to write or read during the fault fails.
-/// What they have written before stays.
+/// A fault that makes all disk reads and writes on some nodes fail. Data written earlier is kept.
 @Definition("all disk reads and writes fail during the fault")
 @Impacts({})
 public record DiskError(@Setting("the nodes whose disks report errors") Selector nodes)

@@ -6,8 +6,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Disk.Defect;
 import io.faultline.model.cluster.Node;
 
-/// The disks of nodes have no room left: whatever they have to write during the fault fails. They
-/// can still be read.
+/// A fault that fills the disks of some nodes: writes fail while it lasts, but reads still work.
 @Definition(
         "disk writes fail during the fault. A program can still write to the blocks that its files"
                 + " have, so an append may be torn; a swarm generates this fault only if it is"

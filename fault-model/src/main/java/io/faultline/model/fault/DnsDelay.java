@@ -7,7 +7,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.runtime.net.NameService;
 
-/// Name lookups are slow on some hosts. As on Linux, an interrupt does not end the wait.
+/// A fault that slows DNS lookups on some hosts. As on Linux, an interrupt does not end the wait.
 @Definition(
         "programs' DNS lookups take longer, unless the address is cached; the JDK's resolver blocks"
                 + " its thread meanwhile. Requires programs")

@@ -6,7 +6,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.runtime.net.NameService;
 
-/// Name lookups fail on some hosts, as when their DNS server answers `SERVFAIL`.
+/// A fault that makes DNS lookups fail on some hosts, as when their server responds `SERVFAIL`.
 @Definition(
         "programs' DNS lookups fail with `UnknownHostException` or `SERVFAIL`; cached addresses,"
             + " the host's own name and a program's own `etc/hosts` still work. Requires programs")

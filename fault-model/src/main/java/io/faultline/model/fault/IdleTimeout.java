@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A NAT gateway or load balancer in front of some hosts forgets idle TCP connections.
+/// A fault that silently drops the idle TCP connections of some hosts, as a NAT gateway or load
+/// balancer does. A network rule tracks the time of each connection's last packet.
 @Definition(
         "TCP connections that carry no packet for `idle` are dropped without notice to either end,"
                 + " as by a NAT gateway. They stay dropped after the fault. Requires programs")

@@ -11,25 +11,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What faults do to nodes, links and clocks, as far as it cannot be observed of nodes alone. Each
-/// kind says so of itself, by [Impacts], so that readers of a trace need not know it by its name.
+/// The categories of effect that a fault can have on nodes, links and clocks. Each built-in fault
+/// type declares its categories with [Impacts], so that code that analyses a trace need not know
+/// fault types by name.
 public enum Impact {
-    /// Nodes stop at once, and stay down until the fault ends or a recovery starts them. This is
-    /// what a kind does that says nothing of itself.
+    /// Nodes stop at once, and stay down until the fault ends or a recovery restarts them. This is
+    /// the default for a fault type without the annotation.
     CRASH,
-    /// Nodes stop when they have done what they had to do.
+    /// Nodes stop gracefully, after finishing their pending work.
     STOP,
     /// Work on nodes takes longer.
     SLOWNESS,
-    /// Clocks are set.
+    /// Clocks jump.
     CLOCK_STEP,
-    /// Clocks go too fast or too slow.
+    /// Clocks run too fast or too slowly.
     CLOCK_RATE,
     /// Messages between nodes do not arrive.
     LOSS,
     /// Messages between nodes arrive late.
     DELAY,
-    /// Attempts to recover partitions fail.
+    /// Attempts to recover shards fail.
     FAILED_RECOVERY;
 
     private static final Map<String, Set<Impact>> KINDS =
@@ -44,13 +45,12 @@ public enum Impact {
         return Collections.unmodifiableSet(impacts);
     }
 
-    /// What a fault does; nothing if its kind is one of your own, which is known by what follows
-    /// from it only.
+    /// Returns the impacts of a fault; empty for a custom fault, whose impacts are not declared.
     public static Optional<Set<Impact>> of(FaultInjected fault) {
         return Optional.ofNullable(KINDS.get(fault.kind()));
     }
 
-    /// Whether it is known of a fault that it does this.
+    /// Whether the fault is known to have this impact.
     public boolean isCausedBy(FaultInjected fault) {
         return of(fault).filter(impacts -> impacts.contains(this)).isPresent();
     }

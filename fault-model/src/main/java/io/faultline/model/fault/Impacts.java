@@ -6,12 +6,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Says what faults of a kind do, for those who read traces: see [Impact].
+/// Declares the effects of a fault type, such as message loss or delay, for code that analyses
+/// traces. See [Impact].
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Impacts {
 
-    /// All that they do; nothing if it is observed of the nodes themselves, as a pause is.
+    /// The impacts; empty if the nodes' own observations show the effect, as they do for a pause.
     Impact[] value();
 }

@@ -8,8 +8,9 @@ import io.faultline.model.cluster.PartitionId;
 
 import java.util.List;
 
-/// What runs on nodes is killed, as by `kill -9` or for want of memory, but the machines go on:
-/// what was written gets to their disks, and connections are closed. Otherwise it is a [Crash].
+/// A fault that kills the processes on some nodes, as `kill -9` or the OOM killer does. The
+/// machines keep running, so written data reaches the disk and connections are closed. Otherwise it
+/// behaves like a [Crash].
 @Definition(
         "all processes on the nodes are killed, but the machines keep running: written data still"
             + " reaches the disk, and programs' connections are closed. Otherwise like `crash`; a"

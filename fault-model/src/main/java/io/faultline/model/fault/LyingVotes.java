@@ -7,8 +7,8 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Voter;
 
-/// Members vote against what they should (Byzantine voters): in a committee, and about the next
-/// view, where they want members out that are there.
+/// A Byzantine fault in which members vote falsely: they invert their committee votes, and vote to
+/// remove live members from the next membership view.
 @Definition(
         "committee members invert their votes and send each vote `times` times. In view changes,"
                 + " they vote to remove a live member. Peers overstate the length of their log")

@@ -6,25 +6,25 @@ import io.faultline.model.network.MessageType;
 
 import java.util.List;
 
-/// Something that happens to messages on their way, by kind, sender and receiver. What a kind has
-/// of its own is what happens to them.
+/// Shared behaviour of the faults that affect messages in transit, selected by type, sender and
+/// receiver. An implementation defines what happens to the selected messages.
 non-sealed interface MessageFault extends Fault {
 
-    /// The kinds of messages concerned; every kind if empty.
+    /// The affected message types; all types if empty.
     List<? extends MessageType> messages();
 
-    /// The nodes that sent them; any if empty.
+    /// The senders; any node if empty.
     Selector from();
 
-    /// The nodes that they are sent to; any if empty.
+    /// The receivers; any node if empty.
     Selector to();
 
-    /// Has it happen to the messages concerned.
+    /// Starts to apply the fault to the selected messages.
     ///
-    /// @return ends it
+    /// @return an action that ends the fault
     Runnable disturb(Traffic traffic, World world, Effect effect);
 
-    /// Whether none of the messages gets through while it is in force.
+    /// Whether the fault blocks every selected message.
     default boolean isTotal() {
         return false;
     }

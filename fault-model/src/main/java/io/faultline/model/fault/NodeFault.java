@@ -6,19 +6,20 @@ import io.faultline.model.cluster.PartitionId;
 
 import java.util.List;
 
-/// A fault that strikes nodes one by one.
+/// Shared behaviour of the faults that apply to each selected node independently. An implementation
+/// defines the effect on one node.
 non-sealed interface NodeFault extends Fault {
 
     Selector nodes();
 
-    /// Those that are chosen.
+    /// Resolves the selector to nodes.
     default List<Node> chosen(World world, Effect effect) {
         return effect.choose("nodes", nodes(), world);
     }
 
-    /// Strikes a node.
+    /// Injects the fault on one node.
     ///
-    /// @return ends that
+    /// @return an action that ends the fault on that node
     Runnable strike(Node node, World world, Effect effect);
 
     @Override

@@ -1,5 +1,5 @@
 package io.faultline.model.fault;
 
-/// What nodes are there for: one of the roles that this program knows, one that the scenario
-/// describes, or one of your own.
+/// A role, such as leader, by which a fault selects its target nodes. A role is built in, defined
+/// in the scenario file, or custom.
 public sealed interface NodeRole permits Role, NamedRole, OwnRole {}

@@ -6,7 +6,7 @@ import io.faultline.model.cluster.Domain;
 
 import java.util.List;
 
-/// Whole racks have no power.
+/// A power failure of whole racks: their nodes stop at once, and restart when the fault ends.
 @Definition(
         "power failure in whole racks: all their nodes, including the coordinator's, stop"
                 + " immediately and restart when the fault ends")

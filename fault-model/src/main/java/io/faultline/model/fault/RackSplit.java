@@ -9,8 +9,8 @@ import io.faultline.model.network.MessageType;
 
 import java.util.List;
 
-/// The racks fall apart: no message crosses from one to another. Racks that are not named form one
-/// more together.
+/// A network partition along rack boundaries. Each listed rack is isolated, and the unlisted racks
+/// together form one more group.
 @Definition(
         "racks cannot reach each other, even within a zone; unlisted racks form one additional"
                 + " group")

@@ -6,7 +6,7 @@ import io.faultline.model.cluster.Domain;
 
 import java.util.List;
 
-/// Whole regions have no power.
+/// A power failure of whole regions: their nodes stop at once, and restart when the fault ends.
 @Definition(
         "power failure in whole regions: all their nodes, including the coordinator's, stop"
                 + " immediately and restart when the fault ends")

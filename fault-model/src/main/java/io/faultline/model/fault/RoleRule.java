@@ -5,8 +5,8 @@ import io.faultline.model.Sought;
 
 import java.util.Optional;
 
-/// How to see that a program plays a role now, such as that of the leader. If more is said than one
-/// thing, all of it must be so.
+/// A rule that recognises when a simulated program has a role, such as leader, by a port that it
+/// listens on or a line that it has printed. If several conditions are set, all must hold.
 public record RoleRule(
         @Setting("a port on which the program accepts connections; default: any")
                 Optional<Integer> listensOn,

@@ -27,7 +27,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/// The roles of programs that a scenario describes, by name.
+/// The `roles` section of a scenario, which maps role names such as `leader` to a [RoleRule].
+/// During a run it tracks each program's open ports and output, so that faults can target the
+/// current holder of a role.
 public record Roles(
         @Others @Setting("the rule that identifies the role with this name")
                 Map<String, RoleRule> rules)
@@ -57,18 +59,18 @@ public record Roles(
         }
     }
 
-    /// Who plays which role, as far as that was observed.
+    /// Tracks from observations which programs have which roles.
     final class Cast implements Casting {
         private final Map<String, Shown> programs = new HashMap<>(); // looked up, never iterated
         private final List<Speech> speeches =
                 rules.entrySet().stream().flatMap(rule -> Speech.of(rule).stream()).toList();
 
-        /// What a program has shown since it started.
+        /// The state observed of a program since it started.
         ///
-        /// @param spoken the roles whose line it has printed
+        /// @param spoken the roles whose `printed` line the program has printed
         private record Shown(Set<Integer> ports, Set<String> spoken) {}
 
-        /// The lines with which a role begins and ends.
+        /// Matchers for the output lines that begin and end a role.
         private record Speech(String role, Predicate<String> begins, Predicate<String> ends) {
 
             static Optional<Speech> of(Map.Entry<String, RoleRule> role) {

@@ -5,9 +5,8 @@ import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 
-/// The disks of nodes are slow, or as good as stalled: they share their hardware, or are about to
-/// fail. Everything that they write and read takes `factor` times as long, also what they have
-/// begun.
+/// A fault that slows or stalls the disks of some nodes, as contention or failing hardware does.
+/// Every read and write takes `factor` times as long, including those in progress.
 @Definition(
         "disk reads and writes take `factor` times as long, including those in progress; a factor"
                 + " of a million stalls the disk")

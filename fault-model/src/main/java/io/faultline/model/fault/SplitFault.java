@@ -6,14 +6,14 @@ import io.faultline.model.network.MessageType;
 
 import java.util.List;
 
-/// A network split, for all messages or for those of some kinds. What a kind has of its own is
-/// where it cuts.
+/// Shared behaviour of the faults that partition the network, for all messages or for some message
+/// types. An implementation defines which links are cut.
 non-sealed interface SplitFault extends Fault {
 
-    /// The cut that it makes.
+    /// The links that the fault cuts.
     Cut cut(World world, Effect effect);
 
-    /// The kinds of messages concerned; every kind if empty.
+    /// The affected message types; all types if empty.
     List<? extends MessageType> messages();
 
     @Override

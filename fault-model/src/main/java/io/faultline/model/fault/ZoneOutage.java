@@ -6,7 +6,7 @@ import io.faultline.model.cluster.Domain;
 
 import java.util.List;
 
-/// Whole zones have no power.
+/// A power failure of whole zones: their nodes stop at once, and restart when the fault ends.
 @Definition(
         "power failure in whole zones: all their nodes, including the coordinator's, stop"
                 + " immediately and restart when the fault ends")

@@ -5,14 +5,15 @@ import io.faultline.model.observation.Observed.OwnObservation;
 
 import java.util.List;
 
-/// An actor has asked something of an object that several nodes keep together. [Returned] or
-/// [Refused] ends the call; one that neither ends may have had its effect, or may still have it.
+/// The invocation event of an operation on a replicated object, in a Jepsen-style history.
+/// [Returned] or [Refused] completes the call. A call with neither is indeterminate: it may have
+/// taken effect, or may do so later.
 ///
-/// The expectation `linearizable` judges the calls.
+/// The `linearizable` expectation checks these histories.
 ///
-/// @param call counts the calls of the actor
-/// @param object the name of the register or the set
-/// @param values what the operation is given
+/// @param call the sequence number of the call within its actor
+/// @param object the name of the register or set
+/// @param values the arguments of the operation
 public record Called(int call, String object, Operation operation, List<String> values)
         implements OwnObservation {
 

@@ -1,27 +1,28 @@
 package io.faultline.model.history;
 
-/// What can be asked of an object that several nodes keep together: a register, which has one text
-/// for a value, a lock, or a set of texts.
+/// The operations that a client history can record on a replicated object: a register that holds a
+/// string, a lock, a set of strings, a list or a bank.
 public enum Operation {
-    /// Returns the value of a register; an empty text if nothing was written yet.
+    /// Returns the value of a register; an empty string if it was never written.
     READ(0),
-    /// Gives a register a value.
+    /// Sets the value of a register.
     WRITE(1),
-    /// Gives a register the second value if it has the first one, and returns whether it had it.
+    /// Compare-and-set: writes the second value if the register holds the first, and returns
+    /// whether it did.
     SWAP(2),
-    /// Gets a lock, which its holder alone has until it releases it, or ends.
+    /// Acquires an exclusive lock, which is held until it is released or its holder terminates.
     ACQUIRE(0),
-    /// Gives a lock back.
+    /// Releases a lock.
     RELEASE(0),
-    /// Puts a text into a set, and returns whether it was missing.
+    /// Adds an element to a set, and returns whether it was absent.
     ADD(1),
-    /// Takes a text out of a set, and returns whether it was there.
+    /// Removes an element from a set, and returns whether it was present.
     REMOVE(1),
-    /// Returns whether a text is in a set.
+    /// Returns whether a set contains an element.
     CONTAINS(1),
-    /// Returns all texts in a set, as the member has them whose name is given.
+    /// Returns all elements of a set, as seen by the named member.
     LIST(1),
-    /// Takes a text out of a set, whichever, and returns it; an empty text if there is none.
+    /// Removes and returns an arbitrary element of a set; an empty string if the set is empty.
     TAKE(0),
     /// Returns the items of a set as a named copy has them. A copy, such as a topic, may lag and
     /// repeat items.
@@ -42,22 +43,22 @@ public enum Operation {
         this.takes = takes;
     }
 
-    /// How many values it is given.
+    /// The number of arguments.
     int takes() {
         return takes;
     }
 
-    /// Whether it says itself which text it is about; what others return says that.
+    /// Whether the invocation identifies the element concerned; otherwise the result does.
     public boolean namesText() {
         return compareTo(LIST) < 0 || this == APPEND;
     }
 
-    /// Whether it is for locks.
+    /// Whether this is a lock operation.
     public boolean isOfLocks() {
         return this == ACQUIRE || this == RELEASE;
     }
 
-    /// Whether it is for sets.
+    /// Whether this is a set operation.
     public boolean isOfSets() {
         return compareTo(ADD) >= 0 && compareTo(TAKE) <= 0;
     }

@@ -2,10 +2,10 @@ package io.faultline.model.history;
 
 import io.faultline.model.observation.Observed.OwnObservation;
 
-/// A call of an actor has certainly had no effect, and never will. If that is not certain, as after
-/// a time-out, nothing is observed.
+/// The completion event of a call that definitely failed: it had no effect and never will (Jepsen's
+/// `:fail`). An indeterminate call, such as one that timed out, has no completion event.
 ///
-/// @param call as the actor has counted it, see [Called]
+/// @param call the sequence number from [Called]
 public record Refused(int call) implements OwnObservation {
 
     @Override

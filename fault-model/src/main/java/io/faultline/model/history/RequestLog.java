@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Collects the requests behind the calls of declared clients, and the transactions of their
-/// databases. They are recorded beside the trace, so they have no influence on the fingerprint.
+/// Collects the request attempts of the clients that a scenario declares, and the SQL transactions
+/// that database servers execute. Both are kept outside the trace, so they do not affect the run's
+/// fingerprint.
 ///
-/// A client reports on its standard output, in lines that are no observations. Each consists of
-/// [#REPORT], the kind of report, the number of the call and a text, separated by [#SEPARATOR]. The
-/// constants are inlined, so a client does not need this class.
+/// A client reports attempts on its standard output, in lines that do not become observations. Each
+/// line consists of [#REPORT], the kind of report, the call number and a text, separated by
+/// [#SEPARATOR]. The constants are inlined, so a client does not need this class.
 public final class RequestLog {
 
     public static final String SEPARATOR = "\u001F";
@@ -51,7 +52,7 @@ public final class RequestLog {
         return world.shared(RequestLog.class, RequestLog::new);
     }
 
-    /// Takes a line of a program if it is a report.
+    /// Records a line of program output if it is a report, and returns whether it was consumed.
     public boolean take(String client, String line) {
         if (!line.startsWith(REPORT)) {
             return false;
@@ -77,7 +78,7 @@ public final class RequestLog {
         return position != null;
     }
 
-    /// Has the databases report their transactions from now on.
+    /// Enables the recording of SQL transactions.
     public void recordTransactions() {
         recordsTransactions = true;
     }

@@ -2,7 +2,8 @@ package io.faultline.model.history;
 
 import java.util.List;
 
-/// What a [RequestLog] holds at the end of a run.
+/// The client request attempts and SQL transactions of a finished run, as an immutable snapshot of
+/// its [RequestLog].
 ///
 /// @param attempts in the order in which they were sent
 /// @param transactions in the order in which they ended

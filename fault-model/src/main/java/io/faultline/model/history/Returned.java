@@ -2,11 +2,11 @@ package io.faultline.model.history;
 
 import io.faultline.model.observation.Observed.OwnObservation;
 
-/// A call of an actor has had its effect, and this is what came back.
+/// The completion event of a call that took effect, with its result (Jepsen's `:ok`).
 ///
-/// @param call as the actor has counted it, see [Called]
+/// @param call the sequence number from [Called]
 /// @param result the value for `read`; `true` or `false` for the other operations that return
-///   something, or an empty text if the library does not say
+///   something, or an empty string if the library does not report it
 public record Returned(int call, String result) implements OwnObservation {
 
     @Override

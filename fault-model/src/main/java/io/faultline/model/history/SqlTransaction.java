@@ -4,11 +4,11 @@ import io.faultline.kernel.SimTime;
 
 import java.util.List;
 
-/// A transaction as a database server has seen it.
+/// A SQL transaction as observed at a simulated database server: its statements and its outcome.
 ///
 /// @param host the server
-/// @param client the host that sent it
-/// @param end when the server answered its last statement, or the connection ended
+/// @param client the host that sent the transaction
+/// @param end when the server responded to the last statement, or the connection ended
 public record SqlTransaction(
         String host, String client, List<Statement> statements, SimTime end, Ending ending) {
 

@@ -2,7 +2,7 @@ package io.faultline.model.job;
 
 import io.faultline.model.Definition;
 
-/// Which of the healthy partitions gets a job of a failed one.
+/// The policy that chooses which healthy shard takes over a job from a failed shard.
 public enum Assignment {
     @Definition("the healthy shard with the lowest load; ties go to the lowest rank")
     LEAST_LOADED,

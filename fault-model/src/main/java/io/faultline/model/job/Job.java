@@ -6,7 +6,8 @@ import io.faultline.model.cluster.PartitionId;
 
 import java.util.Optional;
 
-/// Work that a partition does until it fails, and that another one can do as well.
+/// The definition of a long-running job in a scenario. The job runs on one shard, and is reassigned
+/// to another when that shard fails.
 public record Job(
         @Setting("the name of the job") String name,
         @Setting("the shard that runs the job initially") PartitionId on,

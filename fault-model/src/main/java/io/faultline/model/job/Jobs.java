@@ -11,7 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/// Jobs that partitions do beside their operations. Those of a failed partition go to others.
+/// The `jobs` section of a scenario: long-running jobs that shards run alongside their regular
+/// operations. Installs a [Scheduler], which reassigns the jobs of failed shards, and one [Runner]
+/// per shard.
 public record Jobs(
         @Setting("the jobs") List<Job> list,
         @Setting(
@@ -43,7 +45,7 @@ public record Jobs(
         }
     }
 
-    /// Whether a partition has what a job needs.
+    /// Whether a shard has the equipment that a job requires.
     boolean suits(Job job, PartitionId partition) {
         return job.needs()
                 .map(need -> equipment.getOrDefault(partition, List.of()).contains(need))

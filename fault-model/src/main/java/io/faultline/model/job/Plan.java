@@ -13,7 +13,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Which partition is to do which job, and how much that is for each.
+/// The job scheduler's table of which shard should run each job. Places jobs greedily, heaviest
+/// first, on the least loaded or first free shard that has the required equipment.
 final class Plan {
 
     private final Jobs settings;
@@ -27,7 +28,7 @@ final class Plan {
         settings.list().forEach(job -> places.put(job, job.on()));
     }
 
-    /// The jobs of a partition, the heaviest first.
+    /// The jobs assigned to a shard, heaviest first.
     List<Job> of(PartitionId partition) {
         return settings.list().stream()
                 .filter(job -> partition.equals(places.get(job)))
@@ -35,15 +36,14 @@ final class Plan {
                 .toList();
     }
 
-    /// Where a job is to be done.
+    /// The shard to which a job is assigned, if any.
     Optional<PartitionId> placeOf(Job job) {
         return Optional.ofNullable(places.get(job));
     }
 
-    /// Gives jobs to healthy partitions, the heaviest first, each with all that was given before it
-    /// in mind.
+    /// Assigns jobs to healthy shards, heaviest first, taking earlier assignments into account.
     ///
-    /// @return where each goes that has found a place
+    /// @return the new shard of each job that could be placed
     SequencedMap<Job, PartitionId> spread(
             Collection<Job> jobs, Predicate<PartitionId> healthy, long now) {
         jobs.forEach(places::remove);

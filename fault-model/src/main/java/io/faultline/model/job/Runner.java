@@ -17,8 +17,8 @@ import java.util.Queue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Does the jobs of a partition, and starts those that it is given, one after another. After a
-/// crash of its node it asks for them.
+/// The actor that runs the jobs of one shard. It starts newly assigned jobs one at a time, and
+/// after a crash asks the [Scheduler] for its assignments.
 @Entity
 public class Runner extends Actor {
 

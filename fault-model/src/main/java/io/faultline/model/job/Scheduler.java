@@ -19,12 +19,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Gives the jobs of partitions that the coordinator takes to have failed to others. What fits
-/// nowhere waits for the next partition that is healthy again. A partition that starts again before
-/// it was declared failed has its jobs still.
+/// The actor that reassigns the jobs of shards that the coordinator declares failed. A job that
+/// fits on no shard waits until a failed shard is healthy again. A shard that restarts before it is
+/// declared failed keeps its jobs.
 ///
-/// It knows no more than the coordinator. A partition that was declared failed by mistake goes on
-/// with its jobs, which are done twice until it is healthy again and told to stop.
+/// The scheduler has only the coordinator's view. A shard that is falsely declared failed keeps
+/// running its jobs, so they run twice until it is healthy again and is told to stop them.
 @Entity
 public class Scheduler extends Actor implements StatusListener {
 
@@ -40,7 +40,7 @@ public class Scheduler extends Actor implements StatusListener {
         this.plan = new Plan(settings, partitions);
     }
 
-    /// Introduces those who do the jobs, in order of rank.
+    /// Sets the job runners, in rank order.
     void meet(List<Runner> runners) {
         this.runners = List.copyOf(runners);
     }
@@ -102,7 +102,7 @@ public class Scheduler extends Actor implements StatusListener {
         }
     }
 
-    /// Partitions that have started again meanwhile have asked in vain.
+    /// Resends all assignments, because requests were lost while this node was down.
     @Override
     @NonEvent
     public void nodeRestarted() {

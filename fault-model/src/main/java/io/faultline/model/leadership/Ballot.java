@@ -4,14 +4,13 @@ import io.faultline.model.cluster.NodeId;
 
 import java.util.Optional;
 
-/// The latest term that a member knows, and the one vote that it has in it. Both outlive a crash
-/// once they are stored.
+/// The persistent election state of a member, as Raft's `currentTerm` and `votedFor`. Both survive
+/// a crash once they are stored.
 final class Ballot {
 
     private long term;
     private Optional<NodeId> vote = Optional.empty();
 
-    /// One that says the same.
     Ballot copy() {
         var copy = new Ballot();
         copy.term = term;
@@ -23,9 +22,9 @@ final class Ballot {
         return term;
     }
 
-    /// Hears of a term.
+    /// Advances to a term seen in a message, if it is newer, and clears the vote.
     ///
-    /// @return whether it is later than all before; then there is a new vote
+    /// @return whether the term was newer
     boolean hear(long heard) {
         if (heard <= term) {
             return false;
@@ -35,15 +34,15 @@ final class Ballot {
         return true;
     }
 
-    /// Begins the next term, and votes for itself in it.
+    /// Starts the next term and votes for this member.
     void stand(NodeId self) {
         hear(term + 1);
         vote = Optional.of(self);
     }
 
-    /// Gives the vote of this term to a candidate, if no other has it.
+    /// Votes for a candidate, unless this term's vote has gone to another.
     ///
-    /// @return whether the candidate has it now
+    /// @return whether the candidate has the vote
     boolean voteFor(NodeId candidate) {
         if (vote.isEmpty()) {
             vote = Optional.of(candidate);

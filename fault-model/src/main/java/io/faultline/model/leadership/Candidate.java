@@ -27,11 +27,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// One of those who can lead, on a node that hosts partitions. How it comes to lead is for its kind
-/// to say; what that means is here.
+/// The base class of a cluster member that can become leader. Subclasses implement the election
+/// algorithm; this class implements taking office, state handover and stepping down.
 ///
-/// A member that leads has a controller, which acts once it knows how things stand. The partitions
-/// on a node answer to the leader of whom the member there has heard.
+/// A new leader gets its own [Coordinator], which starts to act once it has the cluster state,
+/// either from a local copy or by querying the other members. The shards on a node obey the leader
+/// that the node's member last heard from.
 @Entity
 abstract class Candidate extends Actor {
 
@@ -43,7 +44,7 @@ abstract class Candidate extends Actor {
     private Optional<Coordinator> commander = Optional.empty();
     private boolean hasCopy;
 
-    /// The time for which it leads.
+    /// The state of one term as leader.
     private static final class Reign {
         final long term;
         final long since = Kronos.currentTime();
@@ -65,10 +66,10 @@ abstract class Candidate extends Actor {
         this.hasCopy = council.handover().state() != State.REBUILT;
     }
 
-    /// The run begins.
+    /// Called at the start of the run.
     public abstract void start();
 
-    // What kinds of members need.
+    // Helpers for subclasses.
 
     final Council council() {
         return council;
@@ -82,18 +83,17 @@ abstract class Candidate extends Actor {
         return host().index();
     }
 
-    /// The priority of an event of this member. Of equal ones, those of the first members come
-    /// first.
+    /// The priority of an event of this member. Ties go to the member with the lower index.
     final int in(Turn turn) {
         return turn.of(rank);
     }
 
-    /// Sends a message to all other members, when the node has done what it had to do before.
+    /// Sends a message to all other members, after the work already queued on the node.
     final void tellOthers(LeadershipMessage message) {
         host().enqueue(0, in(Turn.DELIVERY), whileUp(() -> sendToOthers(message)));
     }
 
-    /// Sends a message to another actor, when the node has done what it had to do before.
+    /// Sends a message to another actor, after the work already queued on the node.
     final void tell(Actor other, LeadershipMessage message) {
         host().enqueue(0, in(Turn.DELIVERY), whileUp(() -> send(other, message)));
     }
@@ -106,18 +106,18 @@ abstract class Candidate extends Actor {
         }
     }
 
-    // Who leads.
+    // Leadership.
 
     final boolean isLeading() {
         return reign.isPresent();
     }
 
-    /// The term in which it leads.
+    /// The term in which this member leads.
     final long leadingTerm() {
         return reign.orElseThrow().term;
     }
 
-    /// Leads from now on.
+    /// Makes this member the leader, and begins the state handover.
     final void lead(long term) {
         Kronos.observe(new LeaderElected(id(), term));
         var begun = new Reign(term, council.putInCharge(this));
@@ -148,7 +148,7 @@ abstract class Candidate extends Actor {
                                 () -> this.patienceOver(begun.term)));
     }
 
-    /// The time is over for others to say how things stand with them.
+    /// Handles the handover timeout: takes over without the members that have not responded.
     public void patienceOver(long term) {
         reign.filter(current -> current.term == term)
                 .ifPresent(current -> takeOver(current, Optional.of(silent(current))));
@@ -171,7 +171,7 @@ abstract class Candidate extends Actor {
         Kronos.observe(new LeaderReady(id(), term, took));
     }
 
-    /// Leads no longer, if it did.
+    /// Steps down if this member is the leader.
     final void stepDown(StepDownCause cause) {
         reign.ifPresent(over -> {
             Kronos.observe(new LeaderSteppedDown(id(), over.term, cause));
@@ -179,7 +179,7 @@ abstract class Candidate extends Actor {
         });
     }
 
-    /// The node stops itself, or at least leads no longer.
+    /// Resigns because the node is fencing itself.
     @Override
     @NonEvent
     public void stepDown(SelfStopCause cause) {
@@ -191,7 +191,7 @@ abstract class Candidate extends Actor {
                 });
     }
 
-    /// Gives up to lead, and to want to.
+    /// Gives up both leadership and any candidacy.
     void resign(StepDownCause cause) {
         stepDown(cause);
     }
@@ -202,7 +202,7 @@ abstract class Candidate extends Actor {
         reign = Optional.empty();
     }
 
-    /// Hears from the leader of a term.
+    /// Accepts another member as the leader of a term.
     final void follow(NodeId leader, long term) {
         var heard = new LeaderFollowed(id(), leader, term);
         if (!followed.equals(Optional.of(heard))) {
@@ -235,10 +235,10 @@ abstract class Candidate extends Actor {
         }
     }
 
-    /// Handles what is said to find out who leads.
+    /// Handles a message of the election protocol.
     abstract void hear(LeadershipMessage message);
 
-    /// What it knew is lost, but for what is on its disk.
+    /// Discards all state that is not on disk.
     @Override
     @NonEvent
     public void nodeCrashed() {

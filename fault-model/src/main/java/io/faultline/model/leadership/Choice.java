@@ -6,21 +6,22 @@ import io.faultline.model.membership.MembershipView.Lead;
 
 import java.util.Optional;
 
-/// Who leads in a view, by the same rule for every member.
+/// A rule that picks the leader from a membership view, for [ViewOrder] leadership. Each member has
+/// its own instance of the same rule.
 sealed interface Choice {
 
-    /// The leader of a view, if it has one.
+    /// Returns the leader of a view, if there is one.
     ///
-    /// @param now by the clock of the member that wants to know, in nanoseconds
+    /// @param now the time on the calling member's clock, in nanoseconds
     Optional<Lead> of(MembershipView view, long now);
 
-    /// What it said last.
+    /// The most recent result.
     Optional<Lead> last();
 
-    /// Has it think again about the same view, if it found no leader.
+    /// Allows the same view to be evaluated again, after it yielded no leader.
     void askAgain();
 
-    /// The member that comes first in an order.
+    /// Picks the first member in a fixed order.
     final class First implements Choice {
         private final MemberOrder order;
         private Optional<Lead> last = Optional.empty();
@@ -44,11 +45,11 @@ sealed interface Choice {
         public void askAgain() {}
     }
 
-    /// A member whose own number came back to it, as long as it is there.
+    /// Keeps the winner of a ring election for as long as it stays in the view.
     final class Found implements Choice {
         private Optional<Lead> last = Optional.empty();
 
-        /// A member leads, as all are told.
+        /// Records the winner of the election.
         void lead(Lead found) {
             last = Optional.of(found);
         }
@@ -68,7 +69,7 @@ sealed interface Choice {
         public void askAgain() {}
     }
 
-    /// Whether a leader is in a view, and has not started anew with it.
+    /// Whether a leader is still in a view, and has not rejoined in that view.
     private static boolean isStillThere(Lead lead, MembershipView view) {
         return view.contains(lead.member())
                 && (lead.since() == view.number()
@@ -76,8 +77,8 @@ sealed interface Choice {
                                 .noneMatch(join -> join.member() == lead.member()));
     }
 
-    /// The lowest member, once the leader is lost; but none if that was elected too short a time
-    /// ago. Then it takes another change until members think of it again.
+    /// Elects the member with the lowest id when the leader is lost. If the previous election was
+    /// too recent, there is no leader until the next change.
     final class Elected implements Choice {
         private final long pause;
         private Optional<Lead> last = Optional.empty();

@@ -6,7 +6,8 @@ import io.faultline.model.quorum.Quorum;
 
 import java.time.Duration;
 
-/// Members of a view that decide for all.
+/// Settings for a committee: a subset of the membership view that votes on proposals on behalf of
+/// the whole cluster.
 public record Committee(
         @Setting(
                         value = "the number of members that vote; all members if there are fewer",

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/// All members of a run, each of which knows the addresses of the others.
+/// The group of members that take part in leader election. Creates one [Candidate] per member node,
+/// starts them, and lets them look each other up.
 final class Council {
 
     private final PartContext context;
@@ -21,8 +22,8 @@ final class Council {
     private final Optional<NodeId> first;
     private final List<Candidate> members;
 
-    /// @param first who begins before the others
-    /// @param admit makes a member on a node
+    /// @param first the member that starts before the others
+    /// @param admit creates the member on a node
     Council(
             PartContext context,
             Handover handover,
@@ -47,7 +48,7 @@ final class Council {
                 .forEach(member -> Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> member.start()));
     }
 
-    /// Whether a member begins before the others.
+    /// Whether a member starts before the others.
     boolean isFirst(Candidate member) {
         return first.filter(member.host().id()::equals).isPresent();
     }
@@ -64,7 +65,7 @@ final class Council {
         return context.members().size();
     }
 
-    /// How many members are a strict majority.
+    /// The size of a strict majority.
     int majority() {
         return size() / 2 + 1;
     }
@@ -77,12 +78,12 @@ final class Council {
         return members.get(context.topology().indexOf(id));
     }
 
-    /// The partitions on a node.
+    /// The shards on a node.
     Stream<Partition> partitionsOn(Node node) {
         return node.partitions().stream().map(id -> context.partitions().get(id.rank()));
     }
 
-    /// Makes the controller of a member that was elected.
+    /// Creates the coordinator of a newly elected leader.
     Coordinator putInCharge(Candidate elected) {
         return context.putInCharge(elected.host().id());
     }

@@ -24,9 +24,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A member as one of those who decide for all, and who ask them to.
+/// The actor that runs [Committee] voting on one member: it submits proposals, counts the votes on
+/// them, and votes on the proposals of others.
 ///
-/// What is decided in one view is neither decided nor done in another.
+/// A proposal is tied to its membership view. A view change aborts open polls, and approved
+/// proposals are then not executed.
 @Entity
 final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer {
 
@@ -40,14 +42,14 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
 
     private record Lie(int times, Runnable takesEffect) {}
 
-    /// @param all the members in order, which are there when the run begins
+    /// @param all the delegates in member order; complete by the start of the run
     Delegate(Node host, Committee settings, List<Delegate> all) {
         super("delegate " + host, host);
         this.settings = settings;
         this.all = all;
     }
 
-    /// The run begins.
+    /// Subscribes to view changes at the start of the run.
     public void start() {
         ViewMember.on(host()).tell(this);
     }
@@ -60,7 +62,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
         return new PartitionId(host().index());
     }
 
-    // What it asks.
+    // Proposing.
 
     @Override
     public void propose(boolean isSound, Duration later) {
@@ -82,7 +84,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
         }
     }
 
-    /// Too few have voted alike.
+    /// Ends a poll that reached no quorum in time.
     public void timeOver(long number) {
         decide(number, Outcome.TIMED_OUT);
     }
@@ -102,7 +104,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
         }
     }
 
-    /// It is time to do what was agreed on.
+    /// Executes an approved proposal, unless the view has changed.
     public void act(long number, Poll poll) {
         if (host().isUp()) {
             boolean isValid = view().number() == poll.view();
@@ -121,7 +123,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
         List.copyOf(polls.keySet()).forEach(number -> decide(number, Outcome.ABORTED));
     }
 
-    // What it is asked.
+    // Voting.
 
     @Override
     protected void handle(Message message) {

@@ -13,8 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A majority elects one of the members, term by term, as in Raft without its log (Ongaro and
-/// Ousterhout, *In search of an understandable consensus algorithm*, USENIX ATC 2014).
+/// Settings for Raft-style leadership: in each term, a majority elects one member. The log is not
+/// modelled. See Ongaro and Ousterhout, *In search of an understandable consensus algorithm*,
+/// USENIX ATC 2014.
 @Definition(
         "the member that wins a majority of the votes in a term: Raft's leader election, without"
                 + " its log")
@@ -107,7 +108,7 @@ public record Election(
         return retry.orElse(timeout);
     }
 
-    /// A split vote is allowed for.
+    /// Allows for one split vote.
     @Override
     public Duration vacancy() {
         return Leadership.longest(timeout)

@@ -26,7 +26,9 @@ import io.faultline.model.observation.ElectionObserved.VoteGiven;
 import java.util.BitSet;
 import java.util.Optional;
 
-/// A member that votes, and wants to be elected when it has heard from no leader for too long.
+/// A member that runs Raft's leader election, as configured by [Election]. It becomes a candidate
+/// when its election timeout expires, votes at most once per term, and sends heartbeats as leader.
+/// Pre-vote, leader stickiness and stepping down without a quorum are optional.
 @Entity
 final class Elector extends Candidate {
 
@@ -53,7 +55,7 @@ final class Elector extends Candidate {
 
     private enum Role {
         FOLLOWER,
-        /// It asks if it would be elected.
+        /// In the pre-vote phase.
         ASKING,
         CANDIDATE,
         LEADER
@@ -67,7 +69,7 @@ final class Elector extends Candidate {
         this.answered = new LastHeard(council.size());
     }
 
-    /// If a member leads from the start, all have just heard of it.
+    /// If there is an initial leader, every member starts as if it had just heard from it.
     @Override
     public void start() {
         if (!host().isUp()) {
@@ -84,7 +86,7 @@ final class Elector extends Candidate {
         saved = ballot.copy();
     }
 
-    // Waiting for a leader, and wanting to be one.
+    // Follower and candidate.
 
     private void await(Distribution span) {
         cancel(election);
@@ -97,7 +99,7 @@ final class Elector extends Candidate {
         return Ticks.of(host(), settings.tick());
     }
 
-    /// The time is over to hear from a leader, or to get votes.
+    /// Handles the election timeout of a follower or a candidate.
     public void waitedEnough() {
         onProbationSince = NEVER;
         if (role == Role.CANDIDATE) {
@@ -130,7 +132,7 @@ final class Elector extends Candidate {
         write(() -> ownVoteWritten(term));
     }
 
-    /// The vote for itself is written down.
+    /// Continues a candidacy after the member's own vote is persisted.
     private void ownVoteWritten(long term) {
         if (role != Role.CANDIDATE || ballot.term() != term) {
             return;
@@ -161,9 +163,9 @@ final class Elector extends Candidate {
         }
     }
 
-    /// Stores its vote, and whatever else there is.
+    /// Persists the term and the vote; also stands for the write of a log entry.
     ///
-    /// @param action done afterwards
+    /// @param action runs after the write
     private void write(Runnable action) {
         var done = whileUp(action);
         if (journal.isPresent()) {
@@ -176,13 +178,12 @@ final class Elector extends Candidate {
         host().work(nanos, in(Turn.DELIVERY), done);
     }
 
-    /// Whether it has a vote, and knows for whom it has voted.
+    /// Whether this member may vote, and its persisted vote is readable.
     private boolean takesPart() {
         return hasVote && journal.filter(written -> !written.isReadable()).isEmpty();
     }
 
-    /// A member that has started again gets its vote back when it has heard from a leader for long
-    /// enough.
+    /// Ends the probation of a restarted member once it has heard from a leader for long enough.
     private void earnVote() {
         if (hasVote) {
             return;
@@ -192,8 +193,7 @@ final class Elector extends Candidate {
         hasVote = now - onProbationSince >= settings.probation().toNanos();
     }
 
-    /// Its disk has not stored what it was told. It must not say what it would not know any more
-    /// after a crash, so it neither leads nor wants to.
+    /// Resigns after a failed write, since a member must not act on state that a crash would lose.
     private void notStored() {
         resign(StepDownCause.DISK_ERROR);
     }
@@ -218,7 +218,7 @@ final class Elector extends Candidate {
         return whileUp(settings.heartbeat().toNanos(), in(Turn.TIMER), () -> this.beat());
     }
 
-    /// It is time to say that it leads.
+    /// Sends the leader's periodic heartbeat.
     public void beat() {
         tellOthers(new LeaderHeartbeat(id(), ballot.term()));
         heartbeat = Optional.of(nextHeartbeat());
@@ -234,7 +234,7 @@ final class Elector extends Candidate {
                                         () -> this.append()));
     }
 
-    /// There is something to be added to the log.
+    /// Appends the next log entry and replicates it.
     public void append() {
         long number = entries.add();
         long term = ballot.term();
@@ -245,7 +245,7 @@ final class Elector extends Candidate {
         awaitEntry();
     }
 
-    /// It has stored an entry of its own.
+    /// Continues after the leader has persisted its own copy of an entry.
     private void ownEntryStored(long term, long number) {
         if (role != Role.LEADER || ballot.term() != term) {
             return;
@@ -268,7 +268,7 @@ final class Elector extends Candidate {
         }
     }
 
-    /// A majority may have been silent for too long.
+    /// Steps down if no majority has responded for too long.
     public void checkMajority() {
         long now = host().clock().counted();
         answered.from(index(), now);
@@ -303,7 +303,7 @@ final class Elector extends Candidate {
         cancel(entry);
     }
 
-    // What others say.
+    // Incoming messages.
 
     @Override
     void hear(LeadershipMessage message) {
@@ -340,7 +340,7 @@ final class Elector extends Candidate {
         }
     }
 
-    /// Follows a later term, whichever member leads in it.
+    /// Becomes a follower if the term is newer.
     private void hearOfTerm(long term) {
         if (ballot.hear(term)) {
             if (role == Role.LEADER) {
@@ -388,13 +388,13 @@ final class Elector extends Candidate {
                 new Vote(id(), ballot.term(), request.term(), request.trial(), granted));
     }
 
-    /// A vote for another member is written down, and can be sent.
+    /// Sends a vote for another member after it is persisted.
     private void voteWritten(VoteRequest request) {
         Kronos.observe(new VoteGiven(id(), request.member(), request.term()));
         tellVote(request, true);
     }
 
-    /// Whether it has a leader, of whom it has heard a short time ago.
+    /// Leader stickiness: whether this member leads, or has recently heard from a leader.
     private boolean isLoyal() {
         return settings.loyalty()
                 .filter(_ -> role == Role.LEADER || heardOfLeader != NEVER)
@@ -407,7 +407,7 @@ final class Elector extends Candidate {
                 .isPresent();
     }
 
-    /// Whether a candidate knows as much as this member.
+    /// Whether a candidate's log is at least as up to date as this member's.
     private boolean isFit(NodeId candidate) {
         return !settings.ineligible().contains(candidate) || settings.ineligible().contains(id());
     }
@@ -423,7 +423,7 @@ final class Elector extends Candidate {
         }
     }
 
-    // Its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent
@@ -436,7 +436,7 @@ final class Elector extends Candidate {
         }
     }
 
-    /// An empty machine knows neither a term nor for whom it has voted.
+    /// A node with a replaced disk has lost its term and its vote.
     @Override
     @NonEvent
     public void nodeRestarted() {

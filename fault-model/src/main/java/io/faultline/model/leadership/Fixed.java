@@ -7,7 +7,7 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The coordinator is in charge from the beginning to the end.
+/// Leadership without elections: the coordinator is the leader for the whole run.
 @Definition("the coordinator, for the whole run")
 public record Fixed(
         @Setting("where the coordinator runs; default: on a dedicated node")
@@ -16,7 +16,7 @@ public record Fixed(
 
     private static final long TERM = 1;
 
-    /// What the coordinator stands for.
+    /// Where the coordinator runs.
     public enum CoordinatorPlacement {
         @Definition("the coordinator is a separate node, which faults can isolate or take down")
         OWN_NODE,
@@ -27,12 +27,12 @@ public record Fixed(
         WITH_MAJORITY
     }
 
-    /// A coordinator on a node of its own.
+    /// Places the coordinator on a dedicated node.
     public Fixed() {
         this(Optional.empty());
     }
 
-    /// Whether a leadership has a coordinator that is wherever a majority of the members is.
+    /// Whether the coordinator is modelled as always being on the side of the majority.
     public static boolean followsMajority(Leadership leadership) {
         return leadership instanceof Fixed(var placement)
                 && placement.equals(Optional.of(CoordinatorPlacement.WITH_MAJORITY));

@@ -5,8 +5,8 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// How a new leader learns what it needs to act: which partitions have failed, who owns how much,
-/// and whether operations are paused.
+/// Settings for how a new leader obtains the cluster state: which shards have failed, how much each
+/// shard owns, and whether operations are paused.
 public record Handover(
         @Setting(value = "where the leader's state is stored", byDefault = "replicated")
                 State state,
@@ -18,7 +18,7 @@ public record Handover(
                         byDefault = "1s")
                 Duration answerTimeout) {
 
-    /// How long a new leader may have to ask.
+    /// The longest time that a new leader may wait for the state.
     Duration longest() {
         return state == State.DURABLE ? Duration.ZERO : answerTimeout;
     }

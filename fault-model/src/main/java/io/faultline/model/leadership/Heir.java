@@ -25,10 +25,12 @@ import io.faultline.model.observation.ViewObserved.TopologyFlawed;
 import java.util.List;
 import java.util.Optional;
 
-/// A member that leads if it comes first in the view by which it goes.
+/// A member under [ViewOrder] leadership: it leads if it comes first in its current membership
+/// view. It also maintains the optional [ProcessRegistry].
 ///
-/// The term is the number of the first view in which the leader led. So it follows from the view as
-/// well, and no two members lead in one term unless they go by different views of one number.
+/// The term is the number of the first view in which the leader led. Since the term follows from
+/// the view, two members lead in the same term only if they hold different views of the same
+/// number.
 @Entity
 final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
 
@@ -48,7 +50,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         this.registry = settings.registry().map(ProcessRegistry::new);
     }
 
-    // Who leads.
+    // Choosing the leader.
 
     @Override
     public void start() {
@@ -71,7 +73,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         Kronos.after(0, in(Turn.DELIVERY), () -> this.considerAgain());
     }
 
-    /// There is another view.
+    /// Handles a newly installed view.
     public void changeView(MembershipView view, boolean isMember) {
         if (!host().isUp() || view != ViewMember.on(host()).view()) {
             return;
@@ -85,7 +87,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         broadcastIfDue();
     }
 
-    /// More or fewer of the others are there than before.
+    /// Re-evaluates leadership against the current view.
     public void considerAgain() {
         if (host().isUp()) {
             var member = ViewMember.on(host());
@@ -93,7 +95,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
     }
 
-    /// Draws the conclusions from a view.
+    /// Leads, follows or steps down, as the view requires.
     private void consider(MembershipView view, boolean isMember) {
         var first = isMember ? choice.of(view, host().clock().read()) : Optional.<Lead>empty();
         if (isMember && first.isEmpty() && choice instanceof Choice.Found) {
@@ -112,9 +114,9 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
     }
 
-    // An election on a ring.
+    // Ring election.
 
-    /// There is no leader yet: it sends its number round the ring, as all others do.
+    /// Sends this member's candidacy around the ring, and retries while there is no leader.
     public void stand() {
         var member = ViewMember.on(host());
         attempt.ifPresent(Timer::cancel);
@@ -157,7 +159,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
                     found.lead(new Lead(council().member(leader).index(), term));
                     considerAgain();
                 }
-                // Followers know it from their view; now they can answer to it.
+                // Followers know the leader from their view; now they can obey its coordinator.
                 if (!isLeading() && choice.last().filter(it -> it.since() == term).isPresent()) {
                     follow(leader, term);
                 }
@@ -168,7 +170,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
     }
 
-    // What runs where.
+    // The process registry.
 
     private void registerAll() {
         boolean doesSo =
@@ -222,7 +224,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
     }
 
-    /// A leader may send out the registry, if that has changed.
+    /// Broadcasts the registry if this member leads, and the registry changed or the leader is new.
     public void broadcast() {
         var entries = registry.orElseThrow();
         if (!isLeading() || !isForced && !entries.isNews()) {
@@ -256,7 +258,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         });
     }
 
-    /// The leader has not heard what runs here.
+    /// Registers again, because the leader's broadcast lacks this node's current entry.
     private void registerAnew(List<String> units) {
         Kronos.after(0, in(Turn.DELIVERY), () -> this.register(units));
     }

@@ -5,20 +5,19 @@ import io.faultline.model.Part;
 
 import java.time.Duration;
 
-/// Who is in charge.
+/// The scenario setting that selects how the simulated cluster chooses its leader.
 ///
-/// Either it is the coordinator, on a node of its own, or one of the members, which are the nodes
-/// that host partitions. A member that leads has a controller with the mandate of a term. It can
-/// crash, be cut off and come back, and another one follows. As long as it has not heard of that it
-/// goes on.
+/// The leader is either the fixed coordinator or one of the members, which are the nodes that host
+/// shards. A member that leads runs a coordinator for its term. If it crashes or is cut off,
+/// another member takes over, and the old leader keeps acting until it learns of that.
 public sealed interface Leadership extends Part
         permits Fixed, Election, LowestId, RingOrder, ViewOrder, Lease {
 
-    /// How long it may take, after a leader is lost, until another one acts. What is drawn at
-    /// random counts with its longest, or its 99.9th percentile if there is none.
+    /// The longest time from the loss of a leader until its successor acts. A random duration
+    /// counts with its maximum, or its 99.9th percentile if it is unbounded.
     Duration vacancy();
 
-    /// The longest that a span may be, or its 99.9th percentile if there is none.
+    /// The maximum of a distribution, or its 99.9th percentile if it is unbounded.
     static Duration longest(Distribution span) {
         double max = span.max();
         return Duration.ofNanos(

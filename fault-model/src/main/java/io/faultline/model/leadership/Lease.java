@@ -9,10 +9,11 @@ import io.faultline.model.cluster.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The member leads that holds a lease, which a store on the coordinator's node gives away.
+/// Settings for lease-based leadership: the leader is the member that holds a lease from a store on
+/// the coordinator's node.
 ///
-/// The store and the holder measure the lease each by a clock of its own. If the holder takes it to
-/// be valid for longer than the store does, two may lead at the same time.
+/// The store and the holder each time the lease on their own clock. If the holder considers it
+/// valid for longer than the store does, two members may lead at once.
 @Definition("the member that holds a lease from a store on the coordinator's node")
 public record Lease(
         @Setting(value = "the duration of the lease, on the store's clock", byDefault = "30s")
@@ -47,7 +48,7 @@ public record Lease(
         }
     }
 
-    /// For how long its holder takes it to be valid.
+    /// How long the holder considers the lease valid.
     Duration validity() {
         return valid.orElse(lasts);
     }

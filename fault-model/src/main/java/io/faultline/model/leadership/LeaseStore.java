@@ -17,7 +17,8 @@ import io.faultline.model.observation.ElectionObserved.LeaseGranted;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Gives a lease to one member at a time. What it has promised outlives a crash of its node.
+/// The actor that grants the leadership lease to one member at a time, with a new term for each new
+/// grant. Its state survives a crash of its node.
 @Entity
 final class LeaseStore extends Actor {
 
@@ -28,13 +29,13 @@ final class LeaseStore extends Actor {
     private Optional<Timer> end = Optional.empty();
     private Council council;
 
-    /// @param lasts how long a lease lasts, by the clock of this node
+    /// @param lasts the duration of a lease, on this node's clock
     LeaseStore(Node host, Duration lasts) {
         super("lease store", host);
         this.lasts = lasts;
     }
 
-    /// Introduces those who may ask.
+    /// Sets the members that may request the lease.
     @NonEvent
     public void meet(Council council) {
         this.council = council;
@@ -63,7 +64,7 @@ final class LeaseStore extends Actor {
         end = Optional.of(timer(left, Turn.TIMER.ofNobody(), () -> this.leaseOver()));
     }
 
-    /// The lease was not renewed in time.
+    /// Expires a lease that was not renewed in time.
     public void leaseOver() {
         if (!defers(() -> this.leaseOver()) && holder.isPresent()) {
             Kronos.observe(new LeaseExpired(holder.get(), term));
@@ -71,7 +72,7 @@ final class LeaseStore extends Actor {
         }
     }
 
-    /// The lease ends when the clock shows it.
+    /// Reschedules the expiry, which follows the node's wall clock.
     @Override
     @NonEvent
     public void clockChanged() {

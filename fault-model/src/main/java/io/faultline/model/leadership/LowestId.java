@@ -7,8 +7,8 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The first member leads of those that it believes to be there, by what it believes itself. So
-/// each side of a split network has a leader, unless a majority is asked for.
+/// Leadership in which each member treats the lowest id that it considers alive as the leader. Each
+/// side of a network partition therefore has a leader, unless a majority is required.
 @Definition("the live member with the lowest id, according to each member's own view")
 public record LowestId(
         @Setting(value = "how members track which other members are alive", byDefault = "{}")

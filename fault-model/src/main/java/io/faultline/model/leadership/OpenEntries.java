@@ -8,21 +8,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The entries that a leader has added to the log, and that no majority has stored yet.
+/// The log entries that a leader has appended but a majority has not yet stored. Counts
+/// acknowledgements, and reports each entry's commit latency.
 final class OpenEntries {
 
     private final int majority;
     private final Map<Long, Entry> entries = new HashMap<>(); // never iterated
     private long last;
 
-    /// @param stored the members that have it
+    /// @param stored the members that have stored the entry
     private record Entry(long since, BitSet stored) {}
 
     OpenEntries(int majority) {
         this.majority = majority;
     }
 
-    /// Another leader, or the same in another term, begins anew.
+    /// Resets the entries for a new term.
     void clear() {
         entries.clear();
         last = 0;
@@ -36,9 +37,9 @@ final class OpenEntries {
         return last;
     }
 
-    /// A member has stored an entry.
+    /// Records that a member has stored an entry.
     ///
-    /// @return how long it took until a majority had, if that is so now
+    /// @return the commit latency, if this acknowledgement completes a majority
     Optional<Duration> stored(long number, int member) {
         var entry = entries.get(number);
         if (entry == null) {

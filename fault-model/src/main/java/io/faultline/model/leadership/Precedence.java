@@ -2,7 +2,7 @@ package io.faultline.model.leadership;
 
 import io.faultline.model.Definition;
 
-/// Who comes first in a view.
+/// The rule by which [ViewOrder] leadership picks the leader from a membership view.
 public enum Precedence {
     @Definition(
             "the member with the smallest hash of its identity and the view number. Leadership is"

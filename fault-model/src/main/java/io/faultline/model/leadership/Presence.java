@@ -4,7 +4,8 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// How members know which others are there.
+/// Settings for the all-to-all heartbeats with which members track who is alive, under [LowestId]
+/// and [RingOrder] leadership.
 public record Presence(
         @Setting(value = "the interval between each member's heartbeats", byDefault = "1s")
                 Duration heartbeat,

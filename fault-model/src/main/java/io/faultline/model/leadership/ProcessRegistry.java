@@ -15,9 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The registry as one member knows it, and when it has to be sent out if that member leads.
+/// One member's copy of the cluster-wide [Registry] of what runs on each node. On the leader, it
+/// also decides when the next broadcast is due.
 ///
-/// Times are in nanoseconds by the clock of the member.
+/// Times are in nanoseconds on the member's clock.
 final class ProcessRegistry {
 
     private final long tick;
@@ -38,19 +39,19 @@ final class ProcessRegistry {
                 settings.first() == Registry.First.AT_ONCE ? Optional.empty() : Optional.of(0L);
     }
 
-    /// What runs on a node, in place of what did before.
+    /// Replaces the entry of a node.
     void put(NodeId node, Collection<String> units) {
         entries.put(node, units.stream().sorted().distinct().toList());
     }
 
-    /// What is registered for a node, if anything is.
+    /// Returns the entry of a node, if it has one.
     Optional<List<String>> of(NodeId node) {
         return Optional.ofNullable(entries.get(node));
     }
 
-    /// Removes those who are gone.
+    /// Removes the entries of departed nodes.
     ///
-    /// @return whose entries they were
+    /// @return the removed nodes
     List<NodeId> remove(Predicate<NodeId> isGone) {
         var gone = entries.keySet().stream().filter(isGone).toList();
         gone.forEach(entries::remove);
@@ -63,42 +64,42 @@ final class ProcessRegistry {
         return units;
     }
 
-    /// How many different things are registered.
+    /// The number of distinct registered units.
     int size() {
         return units().size();
     }
 
-    /// Whether others do not know what is registered, as far as they were told.
+    /// Whether the registered units have changed since the last broadcast.
     boolean isNews() {
         return !units().equals(sent);
     }
 
-    /// The first tick from now on at which a broadcast may leave.
+    /// Returns the next tick at which a broadcast may be sent.
     ///
-    /// @param isForced whether it need not wait for the end of the cooldown
+    /// @param isForced whether to ignore the cooldown
     long due(long now, boolean isForced) {
         long from = isForced ? now : Math.max(now, sentAt.map(at -> at + cooldown).orElse(now));
         return Math.ceilDiv(from, tick) * tick;
     }
 
-    /// A broadcast leaves now.
+    /// Records that a broadcast is sent now.
     ///
-    /// @return its number, counted from 1
+    /// @return its sequence number, from 1
     long send(long now) {
         sentAt = Optional.of(now);
         sent = units();
         return ++number;
     }
 
-    /// All entries, as they are now.
+    /// Returns a snapshot of all entries.
     SortedMap<NodeId, List<String>> copy() {
         return Collections.unmodifiableSortedMap(new TreeMap<>(entries));
     }
 
-    /// A broadcast arrives. Unless it was overtaken or comes twice, all that is in it counts.
+    /// Replaces all entries with those of a broadcast, unless it is stale or a duplicate.
     ///
-    /// @param sent when it left
-    /// @return what is wrong with it
+    /// @param sent the send time
+    /// @return the anomaly of the broadcast, if any
     Optional<Flaw> receive(
             NodeId from, long number, long sent, SortedMap<NodeId, List<String>> all, long now) {
         long last = heard.getOrDefault(from, 0L);
@@ -114,7 +115,7 @@ final class ProcessRegistry {
         return now - sent > late ? Optional.of(Flaw.LATE) : Optional.empty();
     }
 
-    /// The node has crashed, and remembers only how many broadcasts it has sent.
+    /// Clears the registry after a crash. The broadcast counter is kept.
     void forget() {
         entries.clear();
         heard.clear();

@@ -4,12 +4,12 @@ import io.faultline.model.cluster.Resident;
 
 import java.time.Duration;
 
-/// A member that can ask a committee to decide.
+/// A cluster member that can submit a proposal to a [Committee] vote.
 public interface Proposer extends Resident {
 
-    /// Asks those who decide for all whether something shall be done.
+    /// Submits a proposal.
     ///
-    /// @param isSound whether it should; so vote all who do not lie
-    /// @param later how long after they have agreed it is done
+    /// @param isSound whether honest members vote for it
+    /// @param later the delay between approval and execution
     void propose(boolean isSound, Duration later);
 }

@@ -15,15 +15,16 @@ import io.faultline.model.observation.ElectionObserved.StepDownCause;
 import java.util.BitSet;
 import java.util.Optional;
 
-/// A member that leads if it comes first of those that it believes to be there. It asks no other,
-/// so members that believe different things may lead at the same time.
+/// A member under [LowestId] or [RingOrder] leadership: it leads if it comes first among the
+/// members whose heartbeats it hears. There is no vote, so members with different views may lead at
+/// the same time.
 ///
-/// Terms are numbered so that no two members take the same one: of n members the first takes 1, n +
-/// 1, 2 n + 1, and so on, each time the next one after all of which it has heard.
+/// Terms are unique to a member: of n members, the first uses 1, n + 1, 2n + 1 and so on, each time
+/// the next one above every term that it has seen.
 ///
-/// Two members can hear each other and both come first, each among those that it believes to be
-/// there. They then outbid each other's terms. A leader does that at most n times between two of
-/// its regular heartbeats, or the two would take terms as fast as the network carries messages.
+/// Two members can hear each other and yet each come first in its own view. They then outbid each
+/// other's terms. A leader does so at most n times between two regular heartbeats; otherwise terms
+/// would grow as fast as the network carries messages.
 @Entity
 final class Ranked extends Candidate {
 
@@ -38,14 +39,14 @@ final class Ranked extends Candidate {
     private Optional<Timer> heartbeat = Optional.empty();
     private Optional<Timer> check = Optional.empty();
 
-    /// Who comes first.
+    /// The order that determines the leader.
     @FunctionalInterface
     interface Order {
 
-        /// The first of some members, of which there is at least one.
+        /// Returns the first member of a non-empty set.
         int first(BitSet members);
 
-        /// The lowest of them.
+        /// Returns the lowest index.
         static int lowest(BitSet members) {
             return members.nextSetBit(0);
         }
@@ -60,7 +61,7 @@ final class Ranked extends Candidate {
         this.leads = new long[members];
     }
 
-    /// All are there at first.
+    /// Starts by considering all members alive.
     @Override
     public void start() {
         if (host().isUp()) {
@@ -77,7 +78,7 @@ final class Ranked extends Candidate {
         look();
     }
 
-    /// Has its next sign of life come earlier, if nodes do such things at times of their own.
+    /// Shifts the next heartbeat by the node's phase, if timers are staggered across nodes.
     private void fallOutOfStep() {
         long late = host().phase(settings.heartbeat());
         if (late > 0) {
@@ -85,7 +86,7 @@ final class Ranked extends Candidate {
         }
     }
 
-    /// It is time to say that it is there.
+    /// Sends the periodic heartbeat.
     public void sayHello() {
         outbids = 0;
         beat();
@@ -103,13 +104,13 @@ final class Ranked extends Candidate {
                                 () -> this.sayHello()));
     }
 
-    /// A member may have been silent for too long.
+    /// Handles the expiry of the heartbeat timeout.
     public void checkSilence() {
         look();
         consider();
     }
 
-    /// Forgets those who have been silent for too long, and looks again when the next one may be.
+    /// Marks timed-out members as down, and schedules a check for the next possible timeout.
     private void look() {
         check.ifPresent(Timer::cancel);
         long timeout = settings.timeout().toNanos();
@@ -135,7 +136,7 @@ final class Ranked extends Candidate {
         }
     }
 
-    /// Draws the conclusions from who is there.
+    /// Leads, follows or steps down, according to which members are alive.
     private void consider() {
         int first = order.first(there);
         boolean enough =
@@ -157,7 +158,7 @@ final class Ranked extends Candidate {
         }
     }
 
-    /// The first term after another that belongs to this member.
+    /// The smallest term of this member that is greater than the given term.
     private long next(long term) {
         int members = leads.length;
         long own = term / members * members + index() + 1;
@@ -185,7 +186,7 @@ final class Ranked extends Candidate {
         return host().clock();
     }
 
-    /// Silence is another now than it was to be.
+    /// Recomputes the timeouts, which follow the node's wall clock.
     @Override
     @NonEvent
     public void clockChanged() {
@@ -194,7 +195,7 @@ final class Ranked extends Candidate {
         }
     }
 
-    /// It knows nothing of the others, and gives all of them the time to be heard.
+    /// Starts again with a full timeout for every other member.
     @Override
     @NonEvent
     public void nodeRestarted() {

@@ -4,9 +4,9 @@ import io.faultline.model.cluster.Resident;
 
 import java.util.List;
 
-/// A member that can register what runs on its node.
+/// A cluster member that can publish what runs on its node to the cluster-wide [Registry].
 public interface Registrant extends Resident {
 
-    /// Tells all members of its view what runs on its node from now on.
+    /// Sends the node's current list of units to all members of the view.
     void register(List<String> units);
 }

@@ -6,8 +6,8 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// What members know of each other's work: each registers what runs on its node with all others,
-/// and the leader sends out the whole when it has changed.
+/// Settings for a cluster-wide registry of what runs on each node. Each member sends its own entry
+/// to all others, and the leader broadcasts the whole registry when it changes.
 public record Registry(
         @Setting(value = "what members register automatically", byDefault = "partitions")
                 Content registers,
@@ -23,7 +23,7 @@ public record Registry(
         @Setting(value = "the maximum age of a broadcast on arrival", byDefault = "1s")
                 Duration late) {
 
-    /// What members register by themselves.
+    /// What members register automatically.
     public enum Content {
         @Definition("the shards on their nodes")
         PARTITIONS,
@@ -31,7 +31,7 @@ public record Registry(
         NOTHING
     }
 
-    /// When the first broadcast may leave.
+    /// When the first broadcast may be sent.
     public enum First {
         @Definition("as soon as there is an update")
         AT_ONCE,

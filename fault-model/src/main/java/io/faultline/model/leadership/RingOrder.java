@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
 
-/// Of the members that it believes to be there, the one leads whose place on a ring comes first.
-/// The places depend on who is there, so the lead goes round when a member comes or goes.
+/// Leadership in which the leader is the live member with the first position on a hash ring.
+/// Positions depend on the set of live members, so leadership moves when a member joins or leaves.
 @Definition(
         "the member with the first position on a ring. Positions depend on which members are alive,"
                 + " so leadership moves when a member joins or leaves")
@@ -36,7 +36,7 @@ public record RingOrder(
                 (node, council) -> new Ranked(node, presence, RingOrder::first, council));
     }
 
-    /// The member whose hash with the view is the smallest; of equal ones the first.
+    /// Returns the member with the smallest hash for this view; ties go to the lowest index.
     static int first(BitSet view) {
         long[] words = view.toLongArray();
         long key = words[0];

@@ -1,12 +1,12 @@
 package io.faultline.model.leadership;
 
-/// What becomes of that which a leader knows when another one follows.
+/// Where a leader's cluster state is stored, which determines how its successor obtains it.
 public enum State {
-    /// Members keep copies of it in their memory. One that has started again has none until it
-    /// hears from a leader; if it is to lead before that, it asks the others.
+    /// Members keep copies in memory. A restarted member has none until it hears from a leader; if
+    /// it becomes leader before that, it queries the others.
     REPLICATED,
-    /// Members keep copies of it on their disks.
+    /// Members keep copies on disk.
     DURABLE,
-    /// It is lost: each new leader asks the others.
+    /// There are no copies: each new leader queries the other members.
     REBUILT
 }

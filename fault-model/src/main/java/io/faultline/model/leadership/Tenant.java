@@ -16,7 +16,8 @@ import io.faultline.model.observation.ElectionObserved.StepDownCause;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A member that leads while it holds the lease, as far as its own clock tells.
+/// A member under [Lease] leadership. It periodically requests or renews the lease at the
+/// [LeaseStore], and leads for as long as the lease is valid on its own clock.
 @Entity
 final class Tenant extends Candidate {
 
@@ -37,7 +38,7 @@ final class Tenant extends Candidate {
         this.store = store;
     }
 
-    /// If one is to ask first, it has the lease before any other asks.
+    /// A configured first member requests the lease before any other does.
     @Override
     public void start() {
         if (!host().isUp()) {
@@ -50,7 +51,7 @@ final class Tenant extends Candidate {
         }
     }
 
-    /// It is time to ask for the lease, or to renew it.
+    /// Requests or renews the lease.
     public void ask() {
         if (host().mayLead()) {
             askedAt = host().clock().read();
@@ -116,12 +117,12 @@ final class Tenant extends Candidate {
         end = Optional.of(whileUp(left, in(Turn.TIMER), () -> this.leaseOver()));
     }
 
-    /// By its own clock, the lease is over.
+    /// Steps down because the lease has expired on this member's clock.
     public void leaseOver() {
         stepDown(StepDownCause.LEASE_OVER);
     }
 
-    /// The lease ends when the clock shows it.
+    /// Reschedules the expiry, which follows the node's wall clock.
     @Override
     @NonEvent
     public void clockChanged() {

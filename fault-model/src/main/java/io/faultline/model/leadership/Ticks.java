@@ -5,23 +5,23 @@ import io.faultline.model.cluster.Node;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How a member measures time: it counts ticks that come at times of its own, and forgets what lies
-/// between two of them. Without ticks it measures exactly, in nanoseconds.
+/// A coarse clock for election timers that counts whole ticks, with a different phase on each node.
+/// Without a configured tick length it is exact to the nanosecond.
 ///
-/// @param phase when the first one comes, by the clock of its node
-/// @param length from one to the next
+/// @param phase the time of the first tick, on the node's clock
+/// @param length the interval between ticks
 record Ticks(long phase, long length) {
 
     static Ticks of(Node host, Optional<Duration> length) {
         return length.map(it -> new Ticks(host.phase(it), it.toNanos())).orElse(new Ticks(0, 1));
     }
 
-    /// How long it takes from now on until a span is over.
+    /// Returns the time until a timer of the given duration, started now, expires on a tick.
     long until(long span, long now) {
         return whole(span) - Math.floorMod(now - phase, length);
     }
 
-    /// Whether a span that began at some time is over.
+    /// Whether a duration has elapsed since `begin`, counted in ticks.
     boolean isOver(long span, long begin, long now) {
         return count(now) - count(begin) >= span / length;
     }

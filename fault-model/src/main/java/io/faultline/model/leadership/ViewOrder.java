@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// The member leads that comes first in the view on which all have agreed. Members ask no other,
-/// and those with the same view know the same leader. It needs a detector that finds views.
+/// Leadership derived from the agreed membership view: the first member of the view leads, so
+/// members with the same view agree on the leader without a vote. Requires a failure detector that
+/// produces views.
 @Definition("the first member in the agreed membership view")
 public record ViewOrder(
         @Setting(value = "which member of a view comes first", byDefault = "ring-hash")
@@ -43,7 +44,7 @@ public record ViewOrder(
         Require.notNegative("pause", pause);
     }
 
-    /// What a member goes by in a run.
+    /// Creates one member's rule for picking the leader.
     Choice choice() {
         return switch (order) {
             case RING_HASH -> new Choice.First(MemberOrder.RING_HASH);
@@ -53,7 +54,7 @@ public record ViewOrder(
         };
     }
 
-    /// From the next view on; how long that takes is for the detector to say.
+    /// Counts from the next view; the time to install that view depends on the detector.
     @Override
     public Duration vacancy() {
         return pause.plus(handover.longest());

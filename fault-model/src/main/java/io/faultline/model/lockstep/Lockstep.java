@@ -10,8 +10,8 @@ import io.faultline.model.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
 
-/// Partitions work in slices of time, and wait after each for their neighbours alone. None knows
-/// how all of them stand.
+/// Settings for loosely synchronised execution. Each shard works in fixed time slices, and after
+/// each slice waits, up to a timeout, for its neighbours on a ring. There is no global barrier.
 public record Lockstep(
         @Setting(value = "how long a shard works on one slice", byDefault = "100ms") Duration slice,
         @Setting(

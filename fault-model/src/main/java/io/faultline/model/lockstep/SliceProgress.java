@@ -7,13 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// How far a partition is, and how far its neighbours are, as far as it knows. Knows no clock.
+/// Tracks one shard's current [Lockstep] slice, and the last slice that each of its neighbours has
+/// reported as complete.
 final class SliceProgress {
 
     private final SortedMap<PartitionId, Long> done = new TreeMap<>();
     private long slice = 1;
 
-    /// @param reach how many partitions on either side are neighbours, round the ring
+    /// @param reach the number of neighbours on each side of the ring
     SliceProgress(PartitionId partition, int partitions, int reach) {
         var neighbours = new TreeSet<PartitionId>();
         for (int step = 1; step <= reach; step++) {
@@ -28,22 +29,22 @@ final class SliceProgress {
         return new PartitionId(Math.floorMod(partition.rank() + step, partitions));
     }
 
-    /// Those who wait for the partition, and for whom it waits.
+    /// The shards with which this shard synchronises.
     List<PartitionId> neighbours() {
         return List.copyOf(done.keySet());
     }
 
-    /// The slice that it works on, or has done and waits after, from 1.
+    /// The slice that the shard is working on or waiting after, from 1.
     long slice() {
         return slice;
     }
 
-    /// A neighbour has done a slice, and all before it.
+    /// Records that a neighbour has completed all slices up to the given one.
     void heard(PartitionId neighbour, long of) {
         done.computeIfPresent(neighbour, (_, known) -> Math.max(known, of));
     }
 
-    /// Those who have not done the slice yet. One that is ahead has.
+    /// The neighbours that have not completed the current slice.
     List<PartitionId> missing() {
         return done.entrySet().stream()
                 .filter(neighbour -> neighbour.getValue() < slice)
@@ -51,13 +52,12 @@ final class SliceProgress {
                 .toList();
     }
 
-    /// It begins the next slice.
+    /// Advances to the next slice.
     void next() {
         slice++;
     }
 
-    /// After a crash it has no use for slices that all others have done: it joins the one that is
-    /// furthest behind.
+    /// After a crash, skips the slices that all neighbours have completed.
     void join() {
         slice = Math.max(slice, 1 + done.values().stream().mapToLong(each -> each).min().orElse(0));
     }

@@ -15,7 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Has a partition work slice by slice. How far it was outlives a crash.
+/// The actor that drives one shard in [Lockstep]: it works for a slice, notifies its neighbours,
+/// and waits for them or for a timeout. Its progress survives a crash.
 @Entity
 final class Stepper extends Actor {
 
@@ -33,13 +34,13 @@ final class Stepper extends Actor {
         this.pace = new SliceProgress(id, partitions, settings.neighbours());
     }
 
-    /// Introduces the others, in order of rank.
+    /// Sets the steppers of all shards, in rank order.
     @NonEvent
     public void meet(List<Stepper> all) {
         this.all = all;
     }
 
-    /// The partition begins with its first slice.
+    /// Starts the first slice.
     public void start() {
         if (host().isUp()) {
             begin();
@@ -52,7 +53,7 @@ final class Stepper extends Actor {
         next = Optional.of(host().work(nanos, Turn.DELIVERY.of(id), () -> this.sliceDone()));
     }
 
-    /// The work on a slice is done.
+    /// Notifies the neighbours of a completed slice, and waits for them.
     public void sliceDone() {
         for (var neighbour : pace.neighbours()) {
             send(all.get(neighbour.rank()), new Message.SliceDone(id, pace.slice()));
@@ -78,7 +79,7 @@ final class Stepper extends Actor {
         }
     }
 
-    /// Some neighbours are missing, and the partition goes on without them.
+    /// Continues without the neighbours that timed out.
     public void waitedEnough() {
         goOn();
     }

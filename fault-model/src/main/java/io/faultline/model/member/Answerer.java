@@ -8,7 +8,8 @@ import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Resident;
 
-/// What answers health checks on a node, when the node comes to it.
+/// The health-check endpoint of a node. Depending on the settings, it responds to a [Checker]
+/// immediately or only after the work already queued on the node.
 @Entity
 public class Answerer extends Actor {
 
@@ -32,7 +33,7 @@ public class Answerer extends Actor {
         return startedAt;
     }
 
-    /// The node is asked whether it works.
+    /// Handles a health probe.
     public void asked(Checker by, int number) {
         if (!host().isUp()) {
             return;

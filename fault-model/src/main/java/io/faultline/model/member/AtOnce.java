@@ -3,7 +3,7 @@ package io.faultline.model.member;
 import io.faultline.model.Definition;
 import io.faultline.model.observation.MemberObserved.Comeback;
 
-/// It goes on where it was.
+/// A rejoin policy in which a returning member resumes immediately with its previous state.
 @Definition("immediately")
 public record AtOnce() implements Returning {
     @Override

@@ -7,8 +7,8 @@ import io.faultline.model.observation.MemberObserved.Comeback;
 
 import java.time.Duration;
 
-/// It compares all that it owned when it stopped with what others have, which is work for its node,
-/// and goes on when that is done.
+/// A rejoin policy in which a returning member first reconciles its state with the cluster. The
+/// merge costs its node a fixed time for each entity that it owned when it stopped.
 @Definition("after its node has merged every entity that the member owned when it stopped")
 public record ByMerging(
         @Setting(value = "how long the node takes to merge one entity", byDefault = "100us")

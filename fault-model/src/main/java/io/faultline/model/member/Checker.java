@@ -13,8 +13,9 @@ import io.faultline.model.observation.MemberObserved.SelfStopped;
 
 import java.time.Duration;
 
-/// Looks after a node from outside, by the rules of [HealthChecks]. It runs on the machine, but is
-/// none of what the node works on, so it goes on while that is busy, paused or down.
+/// An external liveness probe for one node, like the kubelet's, configured by [HealthChecks]. It
+/// kills and restarts the node after too many consecutive timeouts. It runs outside the node's work
+/// queue, so it continues while the node is busy, paused or down.
 @Entity
 public class Checker {
 
@@ -35,13 +36,13 @@ public class Checker {
         this.settings = settings;
     }
 
-    /// How long after the beginning of the run it begins, in nanoseconds.
+    /// The offset of this checker's start from the start of the run, in nanoseconds.
     @NonEvent
     long phase() {
         return node.phase(settings.period());
     }
 
-    /// The node has been started, and is asked when it had time for that.
+    /// Schedules the first probe for the end of the grace period.
     public void nodeStarted() {
         failures = 0;
         noteReturn();
@@ -56,7 +57,7 @@ public class Checker {
         }
     }
 
-    /// It is time to ask.
+    /// Sends the next probe.
     public void check() {
         // The grace period also follows a start by a recovery, an operator or the end of a fault.
         long graceEnds = answerer.startedAt() + settings.grace().toNanos();
@@ -80,7 +81,7 @@ public class Checker {
                 settings.timeout().toNanos(), Turn.TIMER.ofNobody(), () -> this.timeOver(number));
     }
 
-    /// The node works.
+    /// Handles a response to a probe.
     public void answered(int number) {
         if (isOpen && number == asked) {
             failures = 0;
@@ -88,7 +89,7 @@ public class Checker {
         }
     }
 
-    /// An answer has taken too long, if it has not come.
+    /// Counts a failure if the probe is still unanswered.
     public void timeOver(int number) {
         if (!isOpen || number != asked) {
             return;
@@ -102,7 +103,7 @@ public class Checker {
         }
     }
 
-    /// The next question follows a period after this one, or at once if that is over.
+    /// Schedules the next probe one period after the last, or now if that time has passed.
     private void checkAgain() {
         isOpen = false;
         long left = since + settings.period().toNanos() - Kronos.currentTime();
@@ -120,7 +121,7 @@ public class Checker {
                 settings.restart().toNanos(), Turn.HEAL.ofNobody(), () -> this.startAgain(killed));
     }
 
-    /// The node is started again, whatever has crashed it.
+    /// Restarts the node, whatever crashed it.
     public void startAgain(Runnable killed) {
         node.repaired(killed);
         node.restart();

@@ -1,6 +1,7 @@
 package io.faultline.model.detector.swim;
 
-/// How much a member trusts itself: the more goes wrong with it, the more time it gives others.
+/// A SWIM member's estimate of its own health. The score rises when the member sees signs that it
+/// is slow itself, and scales up its timeouts so that it does not falsely accuse others.
 ///
 /// Source: Lifeguard's local health multiplier, as in [SuspicionTime].
 public final class Health {
@@ -8,17 +9,17 @@ public final class Health {
     private final int worst;
     private int score;
 
-    /// @param levels how many there are; with 1, a member always trusts itself
+    /// @param levels the number of possible scores; with 1, timeouts are never scaled
     public Health(int levels) {
         this.worst = levels - 1;
     }
 
-    /// Something went wrong, so often; or right, if negative.
+    /// Adds to the score, within its bounds. A negative value records a success.
     public void suffer(int times) {
         score = Math.clamp(score + (long) times, 0, worst);
     }
 
-    /// A time that it gives others.
+    /// Multiplies a timeout by the score plus one.
     public long scaled(long nanos) {
         return nanos * (score + 1);
     }

@@ -2,14 +2,14 @@ package io.faultline.model.detector.swim;
 
 import io.faultline.kernel.random.RandomStream;
 
-/// In which order a member asks the others.
+/// The order in which a SWIM member chooses the targets of its probes.
 public enum Order {
-    /// One after the other, and in another order each time round: no member is left out for long.
+    /// Round-robin, reshuffled for each round, so that no member goes unprobed for long.
     SHUFFLED,
-    /// Any member each time.
+    /// A random member for each probe.
     RANDOM;
 
-    /// The rounds of one member.
+    /// The sequence of probe targets of one member.
     public final class Rounds {
 
         private final RandomStream random;
@@ -20,7 +20,7 @@ public enum Order {
             this.random = random;
         }
 
-        /// Who is asked next; -1 if there is none.
+        /// Returns the next member to probe, or -1 if there is none.
         public int next(Roster roster, int self) {
             if (Order.this == RANDOM) {
                 var others = roster.others(self);

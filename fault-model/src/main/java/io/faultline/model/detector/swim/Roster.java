@@ -4,24 +4,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// What one member takes all others to be, by the newest that it was told.
+/// One SWIM member's membership list: the latest known status and incarnation number of each
+/// member.
 ///
-/// A word is newer than another if the member that it is about had contradicted more often; of
-/// equal ones the worse counts. Source: Das, Gupta & Motivala, _SWIM: scalable weakly-consistent
-/// infection-style process group membership protocol_, DSN 2002, section 4.2.
+/// An update with a higher incarnation number overrides an older one; at equal numbers, the worse
+/// status wins. Source: Das, Gupta & Motivala, _SWIM: scalable weakly-consistent infection-style
+/// process group membership protocol_, DSN 2002, section 4.2.
 public final class Roster {
 
     private final Standing[] standings;
     private final int[] incarnations;
 
-    /// @param members how many there are
+    /// @param members the size of the group
     public Roster(int members) {
         this.standings = new Standing[members];
         this.incarnations = new int[members];
         forget();
     }
 
-    /// Takes all members to be alive.
+    /// Resets every member to alive, at incarnation 0.
     public void forget() {
         Arrays.fill(standings, Standing.ALIVE);
         Arrays.fill(incarnations, 0);
@@ -35,9 +36,9 @@ public final class Roster {
         return incarnations[member];
     }
 
-    /// Takes a word in.
+    /// Applies a membership update.
     ///
-    /// @return whether it was new
+    /// @return whether the update changed the list
     public boolean hear(Word word) {
         int member = word.member();
         var before = standings[member];
@@ -57,7 +58,7 @@ public final class Roster {
         return isNew;
     }
 
-    /// All that is not as it was at the beginning.
+    /// Returns an update for each entry that differs from the initial state.
     public List<Word> words(int by) {
         var words = new ArrayList<Word>();
         for (int member = 0; member < standings.length; member++) {
@@ -68,7 +69,7 @@ public final class Roster {
         return words;
     }
 
-    /// The members other than one that are not taken to be dead, in order.
+    /// Returns the other members that are not considered dead, in ascending order.
     public int[] others(int self) {
         var others = new int[standings.length];
         int count = 0;

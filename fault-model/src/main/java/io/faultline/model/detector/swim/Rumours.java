@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The words that a member still tells others: those first that it has told the fewest, and of
-/// these the newest.
+/// The queue of membership updates that a SWIM member still gossips. The least often sent update
+/// goes first, and ties go to the newest. [Stamina] decides when an update is dropped.
 public final class Rumours {
 
     private final Stamina interest;
@@ -38,7 +38,7 @@ public final class Rumours {
         this.random = random;
     }
 
-    /// There is something to tell, in place of what was told of the same member.
+    /// Queues an update, replacing any earlier update about the same member.
     public void add(Word word) {
         all.removeIf(rumour -> rumour.word.member() == word.member());
         all.add(new Rumour(word, ++added));
@@ -52,10 +52,10 @@ public final class Rumours {
         all.clear();
     }
 
-    /// What to tell another member now.
+    /// Selects the updates for the next message, and counts them as sent.
     ///
-    /// @param most how many words there is room for
-    /// @param first to be told before all others, even if it is told no longer
+    /// @param most how many updates fit in the message
+    /// @param first an update to put first, even if it has left the queue
     public List<Word> next(int most, Optional<Word> first) {
         if (all.isEmpty()) {
             return first.map(List::of).orElse(List.of());

@@ -2,13 +2,13 @@ package io.faultline.model.detector.swim;
 
 import io.faultline.kernel.random.RandomStream;
 
-/// For how long a member goes on telling others a word.
+/// Decides how many times a SWIM member gossips a membership update before dropping it.
 @FunctionalInterface
 public interface Stamina {
 
-    /// Whether it goes on.
+    /// Returns whether the update should be sent again.
     ///
-    /// @param told how many it has told
-    /// @param members how many there are
+    /// @param told how many times the update has been sent
+    /// @param members the size of the group
     boolean lasts(int told, int members, RandomStream random);
 }

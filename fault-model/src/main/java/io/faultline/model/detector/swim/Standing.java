@@ -1,6 +1,6 @@
 package io.faultline.model.detector.swim;
 
-/// What a member is taken to be by another.
+/// The status of a SWIM member in another member's membership list.
 public enum Standing {
     ALIVE,
     SUSPECTED,

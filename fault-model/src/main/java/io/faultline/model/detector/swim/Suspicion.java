@@ -3,7 +3,8 @@ package io.faultline.model.detector.swim;
 import java.util.HashSet;
 import java.util.Set;
 
-/// A suspicion that stands, and those who share it.
+/// A pending suspicion of a SWIM member. Records which other members have confirmed it, since each
+/// confirmation shortens the timeout (see [SuspicionTime]).
 public final class Suspicion {
 
     private final SuspicionTime time;
@@ -11,21 +12,21 @@ public final class Suspicion {
     private final Set<Integer> others = new HashSet<>(); // never iterated
     private final int first;
 
-    /// @param first who has found it
+    /// @param first the member that raised the suspicion
     public Suspicion(SuspicionTime time, long since, int first) {
         this.time = time;
         this.since = since;
         this.first = first;
     }
 
-    /// Another member has found the same.
+    /// Records an independent confirmation by another member.
     ///
-    /// @return whether that makes a difference
+    /// @return whether the confirmation was new and still needed
     public boolean confirm(int by) {
         return others.size() < time.needed() && by != first && others.add(by);
     }
 
-    /// How long it will stand yet.
+    /// Returns the nanoseconds left until the suspect is declared dead.
     public long remaining(long now) {
         return Math.max(0, time.remaining(others.size(), now - since));
     }

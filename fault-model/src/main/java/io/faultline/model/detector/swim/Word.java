@@ -1,8 +1,8 @@
 package io.faultline.model.detector.swim;
 
-/// What members tell each other of a member.
+/// A SWIM membership update: the gossiped claim that a member is alive, suspected or dead.
 ///
-/// @param member its number
-/// @param incarnation how often the member had contradicted, as far as was known
-/// @param by the number of the one who found it
+/// @param member the index of the member that the update is about
+/// @param incarnation that member's incarnation number, which it raises to refute a suspicion
+/// @param by the index of the member that originated the update
 public record Word(int member, Standing standing, int incarnation, int by) {}

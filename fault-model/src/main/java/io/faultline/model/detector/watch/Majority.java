@@ -7,7 +7,8 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.List;
 import java.util.Optional;
 
-/// Each partition is watched by all others, and more than half of all must accuse a partition.
+/// A monitoring topology for failure detection in which every shard watches every other. A shard is
+/// declared failed only when more than half of all shards accuse it.
 @Definition("all other shards; more than half of all shards must agree")
 public record Majority(
         @Setting("how watchers vote; default: a watcher's vote stands until the watcher changes it")

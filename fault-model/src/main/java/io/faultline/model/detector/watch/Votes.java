@@ -7,8 +7,8 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// For how long it counts that a watcher accuses a partition. It says so again as long as it finds
-/// the partition silent.
+/// Settings for the votes with which watchers accuse a silent shard of having failed: how long a
+/// vote is valid, how often it is repeated, and how it is delivered.
 public record Votes(
         @Setting(value = "how long a vote remains valid", byDefault = "30s") Duration valid,
         @Setting(
@@ -42,7 +42,7 @@ public record Votes(
                         byDefault = "alone")
                 Way way) {
 
-    /// How votes get to where they are counted.
+    /// How votes reach the node that counts them.
     public enum Way {
         @Definition("each vote is a separate message")
         ALONE,
@@ -57,15 +57,15 @@ public record Votes(
         Require.positive("valid", valid);
     }
 
-    /// Whether watchers count them, and not the collector beside the coordinator.
+    /// Whether the watchers count the votes, instead of the collector on the coordinator's node.
     public boolean areCountedByWatchers() {
         return way == Way.WITH_QUESTIONS;
     }
 
-    /// How long a vote counts yet, in nanoseconds.
+    /// Returns how long a vote remains valid, in nanoseconds.
     ///
-    /// @param cast when it was sent, by the clock of the watcher
-    /// @param now when it arrives, by the clock of the receiver
+    /// @param cast the send time, on the watcher's clock
+    /// @param now the arrival time, on the receiver's clock
     public long left(long cast, long now) {
         return switch (clock) {
             case RECEIVER -> valid.toNanos();
@@ -73,7 +73,7 @@ public record Votes(
         };
     }
 
-    /// By whose clock a vote grows old.
+    /// The clock on which a vote's age is measured.
     public enum VoteClock {
         @Definition("age is measured from arrival, on the clock of the node that counts the votes")
         RECEIVER,
