@@ -5,7 +5,8 @@ import io.faultline.report.text.Quantity;
 
 import java.util.function.Consumer;
 
-/// Folds each run of stack frames into one line: its first frame, and the number of the others.
+/// A filter for the merged log of a run that collapses stack traces. Consecutive stack frames from
+/// one host become a single line: the first frame, followed by the number of omitted frames.
 public final class FoldedLog {
 
     private final Consumer<HostLine> reader;
@@ -16,7 +17,7 @@ public final class FoldedLog {
         this.reader = reader;
     }
 
-    /// Passes a line on, or holds it back if it is a frame.
+    /// Forwards a line, or buffers the line if it is a stack frame.
     public void add(HostLine line, Part part) {
         if (part == Part.FRAME && firstFrame != null && firstFrame.host().equals(line.host())) {
             others++;
@@ -30,7 +31,7 @@ public final class FoldedLog {
         }
     }
 
-    /// Passes on the frames that are held back.
+    /// Forwards the buffered stack frames as one line.
     public void flush() {
         if (firstFrame != null) {
             var more = others == 0 ? "" : " (and " + Quantity.count(others, "more line") + ")";

@@ -2,11 +2,12 @@ package io.faultline.scenario.log;
 
 import io.faultline.kernel.SimTime;
 
-/// A line of the merged log.
+/// One line of a run's merged log, which interleaves the output of all simulated hosts with fault
+/// and lifecycle events in order of virtual time.
 ///
-/// @param host empty for a fault
-/// @param start which start of the host's program it belongs to, from 1; 0 before the first
-/// @param text without colours or control characters
+/// @param host the host name; empty for a line about a fault
+/// @param start how often the host's program has been started so far; 0 before the first start
+/// @param text the text, without colour codes or control characters
 public record HostLine(SimTime time, String host, int start, Origin origin, String text) {
 
     private static final long SECOND = 1_000_000_000;
@@ -27,7 +28,8 @@ public record HostLine(SimTime time, String host, int start, Origin origin, Stri
         }
     }
 
-    /// A time with all its digits, so that it selects this line as `--from` or `--to`.
+    /// Formats a time with nanosecond precision, so that passing it to `--from` or `--to` selects
+    /// exactly this line.
     static String stamp(SimTime time) {
         var seconds = Long.toString(time.nanos() / SECOND);
         var fraction = Long.toString(SECOND + time.nanos() % SECOND).substring(1);

@@ -27,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Turns the observations of a run into the lines of its merged log, without retaining them.
+/// Converts the observations in a run's trace (program output, starts, exits, crashes and faults)
+/// into the lines of the merged log of all hosts. Each [HostLine] is streamed to a consumer and not
+/// retained.
 public final class HostLines {
 
-    /// The observations that are lines.
+    /// The kinds of observation that produce a log line.
     static final List<Class<? extends Record>> KINDS =
             List.of(
                     Printed.class,
@@ -49,7 +51,8 @@ public final class HostLines {
     private final Consumer<HostLine> reader;
     private final Map<String, Integer> starts = new HashMap<>(); // looked up, never iterated
 
-    /// When the latest fault began, if it was a kill. Stored events do not name their causes.
+    /// When the latest fault was injected, if it was a kill. Stored events do not record their
+    /// causes, so a crash at the same instant is attributed to the kill.
     private Optional<SimTime> killed = Optional.empty();
 
     HostLines(Consumer<HostLine> reader) {
@@ -61,7 +64,7 @@ public final class HostLines {
         trace.only(KINDS).forEach(entry -> lines.add(entry.time(), entry.actor(), entry.what()));
     }
 
-    /// @param what of one of the [#KINDS]
+    /// @param what an observation of one of the [#KINDS]
     void add(SimTime time, String actor, Observation what) {
         var host = Printable.of(host(actor, what));
         if (what instanceof ProgramStarted(int start)) {

@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Writes `hosts/` in the results of a run of programs: `merged.log`, and for each host
-/// `start-N.stdout`, `start-N.stderr` and `crash-N.txt`.
+/// Writes the logs of the simulated programs to `hosts/` in a run's results directory: `merged.log`
+/// for all hosts and, per host, `start-N.stdout` and `start-N.stderr` for each start of the program
+/// and `crash-N.txt` for the unsynced changes that each crash discarded.
 public final class HostLogs implements Closeable {
 
     private static final Pattern OURS =
@@ -42,9 +43,9 @@ public final class HostLogs implements Closeable {
         merged = new LogFile(hosts.resolve("merged.log"));
     }
 
-    /// Replaces the logs of an earlier run. A model has none.
+    /// Writes the logs, replacing those of an earlier run. A run without real programs has no logs.
     ///
-    /// @return the directory `hosts`
+    /// @return the `hosts` directory
     public static Path write(Trace trace, List<DiskLoss> losses, Path results) throws IOException {
         var hosts = results.resolve("hosts");
         removeEarlier(hosts);
@@ -62,7 +63,8 @@ public final class HostLogs implements Closeable {
         return hosts;
     }
 
-    /// Removes only files with our names: `--out` may be a directory with a `hosts` of the user's.
+    /// Removes only files that match Faultline's log names, because `--out` may name a directory in
+    /// which the user keeps an unrelated `hosts`.
     private static void removeEarlier(Path hosts) throws IOException {
         if (!Files.isDirectory(hosts)) {
             return;
@@ -97,7 +99,8 @@ public final class HostLogs implements Closeable {
         Files.delete(directory);
     }
 
-    /// A host's name as one element of a path. Only adapters can have names that need escapes.
+    /// Creates a host's directory, escaping the name to a single path element. Only adapters can
+    /// have names that need escaping.
     private Path directory(String host) throws IOException {
         var dot = "%" + HexFormat.of().withUpperCase().toHexDigits((byte) '.');
         var name = URLEncoder.encode(host, StandardCharsets.UTF_8).replace(".", dot);
@@ -153,7 +156,7 @@ public final class HostLogs implements Closeable {
         merged.close();
     }
 
-    /// The list of what a crash discarded.
+    /// Lists the unsynced changes that a crash discarded, as the text of `crash-N.txt`.
     public static String text(DiskLoss loss) {
         long count = loss.changes().size() + loss.omitted();
         var text = new StringBuilder();

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
-/// A file that is written line by line. Like a [WholeFile], it gets its name only when it is
-/// complete.
+/// A log file that is written line by line under a temporary name. As with [WholeFile], an atomic
+/// rename gives the file its final name only when it is complete.
 final class LogFile implements Closeable {
 
     private final Path file;
@@ -46,7 +46,7 @@ final class LogFile implements Closeable {
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /// Discards the file unless it is finished.
+    /// Discards the file unless [#finish] was called.
     @Override
     public void close() throws IOException {
         stored.close();

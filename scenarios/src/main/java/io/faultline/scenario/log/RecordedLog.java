@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// The merged log of a run as its `events.ndjson` has it, which every release has written.
+/// Reconstructs the merged log of all hosts from the `events.ndjson` (optionally gzipped) of a
+/// stored run. Every release has written that file, so results of older releases can be read too.
 public final class RecordedLog {
 
     private static final Map<String, Class<? extends Record>> KINDS =
@@ -35,7 +36,7 @@ public final class RecordedLog {
         this.file = file;
     }
 
-    /// The log in the results of a run, if they have one.
+    /// Finds the event file in a run's results directory; empty if there is none.
     public static Optional<RecordedLog> in(Path results) {
         return Stream.of("events.ndjson", "events.ndjson.gz")
                 .map(results::resolve)
@@ -79,7 +80,8 @@ public final class RecordedLog {
         }
     }
 
-    /// Undoes two abbreviations: a node is written as its name, and a first occurrence is left out.
+    /// Undoes two abbreviations of the stored form: a node is written as its name, and `occurrence`
+    /// is omitted when it is 1.
     private static Fields components(Fields what) {
         var values = new LinkedHashMap<>(what.values());
         for (var key : List.of("node", "peer")) {

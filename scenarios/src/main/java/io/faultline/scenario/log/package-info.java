@@ -1,3 +1,3 @@
-/// The logs of programs: writes `hosts/` in the results of a run, and reads lines back from its
-/// trace or its `events.ndjson`.
+/// The logs of simulated programs: writes `hosts/` in a run's results directory, and reconstructs
+/// log lines from the run's trace or its `events.ndjson`.
 package io.faultline.scenario.log;

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A known defect of a released program, which a search finds in the program itself.
+/// A known bug in a released application that a seed search reproduces with the unmodified
+/// application. An entry of `museum.yaml`, rendered as documentation by [DefectPage].
 public record Defect(
         @Setting("a short title") String title,
         @Setting("the application and its number of instances") String system,
@@ -32,12 +33,12 @@ public record Defect(
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
     }
 
-    /// Where its scenario is, from the root of the project.
+    /// The path of the scenario file, relative to the repository root.
     public String file() {
         return FOLDER + scenario;
     }
 
-    /// The settings that help, as options of a command.
+    /// The settings that fix the defect, as `--set` options.
     String options() {
         var options = new StringBuilder();
         settings.forEach(

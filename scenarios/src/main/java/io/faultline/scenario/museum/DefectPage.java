@@ -4,11 +4,12 @@ import io.faultline.report.text.Quantity;
 
 import java.util.stream.Collectors;
 
-/// A page about a defect of a released program. Nothing runs for it: programs have to be downloaded
-/// first, and a search takes a minute.
+/// Renders the Markdown documentation page for a [Defect] in a released application. The page uses
+/// only recorded text and runs no simulation, because the application would have to be downloaded
+/// first and a search takes a minute.
 public record DefectPage(Defect defect) {
 
-    /// It in Markdown.
+    /// The page as Markdown.
     public String text() {
         var file = defect.file();
         return """

@@ -17,28 +17,29 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// An incident with its two scenarios: one goes wrong as it is told, and its twin, which differs by
-/// the settings that helped, does not.
+/// The reproduction of a real-world [Incident] as a pair of built-in scenarios: one fails as the
+/// sources describe, and its twin, which differs only by the settings of the fix, passes. [#flaws]
+/// runs both to verify this.
 ///
-/// @param name what the first one is called in its pack
+/// @param name the name of the failing scenario, without the `museum/` prefix
 public record Exhibit(String name, Incident incident) {
 
-    /// The name of the scenario that goes wrong, as in the catalogue.
+    /// The catalogue name of the failing scenario.
     public String scenario() {
         return Museum.PACK + name;
     }
 
-    /// The name of its twin.
+    /// The catalogue name of the fixed scenario.
     public String twin() {
         return scenario() + "-fixed";
     }
 
-    /// The scenario that goes wrong, with other settings.
+    /// Parses the failing scenario with some settings overridden.
     Written with(Map<String, String> settings) {
         return read(scenario(), settings);
     }
 
-    /// The twin.
+    /// Parses the fixed scenario.
     Written fixed() {
         return read(twin(), Map.of());
     }
@@ -47,9 +48,10 @@ public record Exhibit(String name, Incident incident) {
         return new ScenarioParser(Judge.VOCABULARY).read(Catalogue.load().find(name), settings);
     }
 
-    /// What is not as it is told, each in a sentence; nothing if all is.
+    /// Runs the scenarios and returns one sentence for each deviation from the incident's
+    /// description; empty if the reproduction is faithful.
     ///
-    /// @param seeds with how many seeds each scenario is run, from 1 on
+    /// @param seeds each scenario runs with the seeds from 1 to this number
     public List<String> flaws(int seeds) {
         var broken = with(Map.of()).scenario();
         var fixed = fixed().scenario();
@@ -122,7 +124,7 @@ public record Exhibit(String name, Incident incident) {
         return Run.of(scenario, "", "").result();
     }
 
-    /// What was violated of the gravest concern.
+    /// The names of the violated checks in the most severe category that has a violation.
     private static List<String> gravest(Verdict verdict) {
         return verdict.violated()
                 .findFirst()

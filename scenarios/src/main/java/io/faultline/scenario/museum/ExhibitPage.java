@@ -28,7 +28,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A page about an incident: what is told of it, and what its two scenarios do.
+/// Renders the Markdown documentation page for a reproduced real-world incident. Runs the failing
+/// and the fixed scenario, and combines the incident's description with the verdicts, the causal
+/// chain and the settings of the fix.
 public record ExhibitPage(Exhibit exhibit) {
 
     private static final int MOST_STEPS = 15;
@@ -36,7 +38,7 @@ public record ExhibitPage(Exhibit exhibit) {
     private static final Pattern THREAD =
             Pattern.compile("https://github\\.com/([^/]+/[^/]+)/(?:issues|pull)/(\\d+)");
 
-    /// It in Markdown.
+    /// The page as Markdown.
     public String text() {
         var incident = exhibit.incident();
         var broken = exhibit.with(Map.of());
@@ -129,7 +131,7 @@ public record ExhibitPage(Exhibit exhibit) {
         return "[" + text + "](" + address + ")";
     }
 
-    /// What each setting was, and what it is in the twin.
+    /// A table of each changed setting with its values in the failing and the fixed scenario.
     private static List<String> settings(Written broken, Map<String, String> changes) {
         var before = Places.of(Unbinder.tree(broken.scenario()));
         return Stream.concat(

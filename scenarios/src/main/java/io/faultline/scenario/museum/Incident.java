@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What is told of an incident, and what its two scenarios show.
+/// The description of a publicly reported production incident, read from `museum.yaml`: its
+/// sources, the expectation that fails when it is simulated, and the settings that fix it.
 public record Incident(
         @Setting("a short title") String title,
         @Setting("the system and the affected components") String system,
@@ -28,7 +29,7 @@ public record Incident(
         @Setting("the command that finds such settings; default: none known")
                 Optional<Advice> advice) {
 
-    /// What Faultline advises, from the scenario that fails and nothing else.
+    /// The fix that `lint` or `tune` suggests when given only the failing scenario.
     public record Advice(
             @Setting("`lint`, or `tune` with its options") String command,
             @Setting("the advice that the command prints") String says,
@@ -39,7 +40,7 @@ public record Incident(
             settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
         }
 
-        /// The arguments of the command, for a scenario.
+        /// The command line, with the scenario inserted after the command name.
         public String about(String scenario) {
             return command.replaceFirst("^(\\w+)", "$1 " + scenario);
         }

@@ -15,11 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// All incidents that the catalogue tells, from the one file that has what is known of them.
+/// The built-in collection of real-world incidents that have been reproduced as scenarios, and of
+/// known bugs in released applications. Loaded from the resource `museum.yaml`; backs the `museum`
+/// command.
 public final class Museum {
     private static final String FILE = "/museum.yaml";
 
-    /// The pack of the catalogue with their scenarios.
+    /// The prefix of the incidents' scenarios in the catalogue.
     public static final String PACK = "museum/";
 
     private final Map<String, Incident> incidents;
@@ -34,7 +36,7 @@ public final class Museum {
         this.defects = Collections.unmodifiableMap(new LinkedHashMap<>(contents.defects));
     }
 
-    /// Reads the file.
+    /// Loads `museum.yaml`.
     public static Museum open() {
         try (var in = Museum.class.getResourceAsStream(FILE)) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -48,21 +50,21 @@ public final class Museum {
         }
     }
 
-    /// All, in the order of the file.
+    /// All incidents, in file order.
     public List<Exhibit> all() {
         return incidents.entrySet().stream()
                 .map(entry -> new Exhibit(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    /// Known defects of released programs, in the order of the file.
+    /// The known defects of released applications, in file order.
     public Map<String, Defect> defects() {
         return defects;
     }
 
-    /// The incident of a name, with or without its pack.
+    /// Looks up an incident by name, with or without the `museum/` prefix.
     ///
-    /// @throws ScenarioException if there is none
+    /// @throws ScenarioException if there is no such incident
     public Exhibit find(String name) {
         var plain = name.startsWith(PACK) ? name.substring(PACK.length()) : name;
         var incident = incidents.get(plain);

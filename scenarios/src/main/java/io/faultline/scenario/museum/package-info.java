@@ -1,3 +1,3 @@
-/// Public incidents as scenarios: what is told of them, what a run makes of them, and whether that
-/// is so.
+/// Publicly reported incidents reproduced as scenarios: their descriptions, their documentation
+/// pages, and a check that the simulated runs match the descriptions.
 package io.faultline.scenario.museum;

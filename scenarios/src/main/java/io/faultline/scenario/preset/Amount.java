@@ -5,14 +5,14 @@ import io.faultline.scenario.format.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/// A number, or a time in nanoseconds.
+/// The value of a preset parameter or formula: a plain number, or a duration in nanoseconds.
 public record Amount(double value, boolean isTime) {
 
     static Amount of(Duration duration) {
         return new Amount(duration.toNanos(), true);
     }
 
-    /// As it is written in a scenario.
+    /// Formats the value in scenario syntax.
     public String text() {
         return isTime
                 ? Durations.print(Duration.ofNanos(Math.round(value)))

@@ -20,18 +20,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// What a scenario says behind `preset`: a name, or a `kind` with settings of the real system, as
-/// in `{ kind: patroni, ttl: 20s }`, which may also come from a `file` of that system.
+/// The parsed value of a scenario's `preset` key: either a preset name, or a `kind` with settings
+/// of the real system, as in `{ kind: patroni, ttl: 20s }`. The settings may also be read from the
+/// system's own configuration `file`.
 ///
-/// @param place where the preset is named
-/// @param parameters that are given
+/// @param place where the scenario names the preset
+/// @param parameters the parameters that the scenario or the file sets
 record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
 
     private static final String KIND = "kind";
     private static final String FILE = "file";
     private static final String MASTER = "master";
 
-    /// Nothing if it is wrong, which is said.
+    /// Parses the value of `preset` and reports any problems; empty if it names no known preset.
     static Optional<ChosenPreset> read(Yaml given, Inputs inputs) {
         var problems = inputs.problems();
         var named = given instanceof Mapping mapping ? mapping.get(KIND).orElse(null) : given;
@@ -95,14 +96,15 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
                 .findFirst();
     }
 
-    /// The keys that say which file to read, and which part of it.
+    /// The keys that select a configuration file, and a part of that file.
     static List<String> fileKeys(String preset) {
         return preset.equals(SentinelMasters.PRESET) ? List.of(FILE, MASTER) : List.of(FILE);
     }
 
-    /// The parameters that a file of the system sets. Each is remarked with its file and line.
+    /// Reads the parameters that the system's configuration file sets, and reports each with its
+    /// file and line.
     ///
-    /// @param overridden those that the scenario sets itself
+    /// @param overridden the parameters that the scenario sets itself
     private static Map<String, Amount> inFile(
             String preset, Mapping given, Set<String> overridden, Inputs inputs) {
         var file = name(given, FILE, inputs.problems());

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Where the parameters of a preset are in the files of its system.
+/// Describes the configuration files of a real system, such as ZooKeeper's `zoo.cfg`: their format,
+/// and the keys and environment variables that set each parameter of the system's preset. Loaded
+/// from `settings-files.yaml`.
 public record FileLayout(
         @Setting("the format of the system's main configuration file") ConfigFormat format,
         @Setting("key prefixes that identify a configuration file of this system")
@@ -19,7 +21,7 @@ public record FileLayout(
         @Setting("the full key paths of each parameter, in order of precedence; default: *.NAME")
                 Map<String, List<String>> keys) {
 
-    /// Read only when a scenario names a file.
+    /// Loads the layout for a preset. Called only when a scenario names a configuration file.
     static FileLayout of(String preset) {
         return Presets.bound(
                 FileLayout.class,
@@ -27,7 +29,7 @@ public record FileLayout(
                 preset);
     }
 
-    /// Whether these are the settings of a file of this system.
+    /// Whether the entries look like a configuration file of this system.
     boolean recognises(List<ConfigEntry> entries) {
         return entries.stream()
                 .map(ConfigEntry::key)
@@ -40,7 +42,7 @@ public record FileLayout(
                                         .anyMatch(prefix -> ("." + key).contains("." + prefix)));
     }
 
-    /// The key paths of a parameter, those that take precedence first.
+    /// The key paths of a parameter, in order of precedence.
     List<KeyPath> paths(String parameter) {
         return Stream.concat(
                         keys.getOrDefault(parameter, List.of("*." + parameter)).stream(),
@@ -49,8 +51,9 @@ public record FileLayout(
                 .toList();
     }
 
-    /// What a parameter is also called in a file without the system's typical keys: its paths below
-    /// other keys, the ends of its paths, and its names in scenarios.
+    /// Further key paths that are accepted in a file without the system's typical keys: the
+    /// parameter's paths nested under other keys, suffixes of those paths, and its names in
+    /// scenarios.
     List<KeyPath> shortPaths(String name, Parameter parameter) {
         var names = new ArrayList<String>();
         for (var key : keys.getOrDefault(name, List.of())) {

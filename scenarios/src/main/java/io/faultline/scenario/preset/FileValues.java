@@ -13,16 +13,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Values as the systems write them: `5000`, `1m30s`, `10 seconds`, `00:00:05` or `${OTHER}`.
+/// Parses the value of a preset parameter in the notations that real systems' configuration files
+/// use: `5000`, `1m30s`, `10 seconds`, `00:00:05`, or a reference such as `${OTHER}`.
 final class FileValues {
     private static final int MOST_REFERENCES = 20;
 
     private FileValues() {}
 
-    /// The value of an entry; nothing if it asks for the default, as `-1` does in ZooKeeper.
+    /// Parses an entry's value; empty if the value selects the default, as `-1` does in ZooKeeper.
     ///
-    /// @param all the entries of the file, which it may refer to
-    /// @throws IllegalArgumentException if it is no value for the parameter
+    /// @param all all entries of the file, for resolving references
+    /// @throws IllegalArgumentException if the value is not valid for the parameter
     static Optional<Amount> read(Parameter parameter, ConfigEntry entry, List<ConfigEntry> all) {
         var text = resolved(bare(entry.value()), all);
         if (parameter.isDerived() && text.equals("-1")) {
@@ -42,7 +43,7 @@ final class FileValues {
         }
     }
 
-    /// Without a trailing comment and quotes, which people write where a format has none.
+    /// Strips a trailing comment and quotes, which people write even in formats that have neither.
     private static String bare(String value) {
         var text = value.split("#", 2)[0].strip();
         boolean isQuoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
@@ -65,7 +66,7 @@ final class FileValues {
         return text;
     }
 
-    /// A `TimeSpan` of .NET, or a duration of HOCON with its unit.
+    /// Parses a .NET `TimeSpan`, or a HOCON duration with a unit.
     private static Optional<Duration> duration(String text) {
         try {
             if (text.contains(":")) {

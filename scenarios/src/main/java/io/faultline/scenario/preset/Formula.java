@@ -9,50 +9,52 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// How a setting follows from parameters of the real system: `= 2 * recheck + 30s`. A range has two
-/// parts, `= timeout .. 2 * timeout`, and limits stand behind: `= timeout / 2 at most 2s`. One that
-/// counts only with a switch of the system names it: `= look at most 30s if stale`. The sign `//`
-/// leaves the rest of a division out.
+/// An arithmetic expression in a preset that derives a model setting from the real system's
+/// parameters, such as `= 2 * recheck + 30s`.
 ///
-/// All parts stand between spaces, and are reckoned from left to right after products.
+/// A range has two expressions: `= timeout .. 2 * timeout`. A limit follows the expression: `=
+/// timeout / 2 at most 2s`. A limit may depend on a boolean parameter: `= look at most 30s if
+/// stale`. The operator `//` is floor division. Tokens are separated by spaces and evaluated from
+/// left to right, multiplication and division first.
 public record Formula(String text) {
 
     private static final String SIGN = "= ";
 
-    /// Whether a setting is written as one.
+    /// Whether the text of a setting is a formula.
     static boolean is(String text) {
         return text.startsWith(SIGN);
     }
 
-    /// Whether it goes by a parameter.
+    /// Whether the formula refers to a parameter.
     public boolean goesBy(String parameter) {
         return List.of(text.split(" ")).contains(parameter);
     }
 
-    /// Whether it is a parameter with limits that always apply and that go by one of some others.
+    /// Whether the formula is just `parameter` with unconditional limits, and refers to one of
+    /// `others`.
     boolean limits(String parameter, Collection<String> others) {
         return text.startsWith(SIGN + parameter + " at ")
                 && !text.contains(" if ")
                 && others.stream().anyMatch(this::goesBy);
     }
 
-    /// The setting with values for the parameters.
+    /// Evaluates the formula and formats the result in scenario syntax.
     public String fill(Map<String, Amount> parameters) {
         return Arrays.stream(text.substring(SIGN.length()).split(" \\.\\. "))
                 .map(part -> value(part, parameters).text())
                 .collect(Collectors.joining(".."));
     }
 
-    /// Its value; of a range, where that begins.
+    /// Evaluates the formula; for a range, its lower bound.
     public Amount begin(Map<String, Amount> parameters) {
         return value(text.substring(SIGN.length()).split(" \\.\\. ")[0], parameters);
     }
 
-    /// What is said of a parameter that is beyond what the system takes, so that it goes by a
-    /// limit.
+    /// Describes how the system clamps a parameter that is out of range; empty if it is in range.
     ///
-    /// @param formulas all of the preset; one that takes the parameter as it is knows no limit
-    /// @return as in `is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime`
+    /// @param formulas all formulas of the preset; if one of them uses the parameter unmodified,
+    ///   the parameter does not count as clamped
+    /// @return a text such as `is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime`
     static Optional<String> cut(
             String parameter, Collection<Formula> formulas, Map<String, Amount> parameters) {
         var own = SIGN + parameter;

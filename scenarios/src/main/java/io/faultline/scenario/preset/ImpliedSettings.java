@@ -7,7 +7,9 @@ import io.faultline.scenario.format.Yaml.Scalar;
 import java.util.List;
 import java.util.Optional;
 
-/// Settings of a preset that apply only if the scenario has clients or a failover.
+/// Adds the conditional settings of a preset to a scenario's protocol: the preset's `withClients`
+/// member settings if the scenario has a workload, and a cooldown of zero if recovery uses
+/// failover. Values that are already set are kept.
 final class ImpliedSettings {
     private static final String KIND = "kind";
     private static final String LEADERSHIP = "leadership";
@@ -32,7 +34,8 @@ final class ImpliedSettings {
                 .orElse(protocol);
     }
 
-    /// None of the systems delays a failover because an earlier one succeeded.
+    /// Defaults the cooldown to zero: none of the real systems delays a failover because an earlier
+    /// one succeeded.
     private static Mapping withoutCooldown(Mapping protocol, Mapping preset) {
         return below(protocol, RECOVERY)
                 .filter(recovery -> kind(recovery, STRATEGY).equals(Optional.of("failover")))

@@ -2,12 +2,13 @@ package io.faultline.scenario.preset;
 
 import java.util.Locale;
 
-/// The whole path of a setting in a configuration file. Case and punctuation do not count, since
-/// systems spell one setting in several ways: `osd heartbeat grace`, `osd_heartbeat_grace`.
+/// The full path of a setting in a configuration file, matched without regard to case and
+/// punctuation, because systems spell one setting in several ways: `osd heartbeat grace`,
+/// `osd_heartbeat_grace`.
 ///
-/// @param letters its letters and digits, in lower case
-/// @param mayBeNested whether it also counts below other keys, as in the values of a Helm chart;
-///   written `*.` before a path that cannot mean anything else
+/// @param letters the letters and digits of the path, in lower case
+/// @param mayBeNested whether the path also matches under other keys, as in the values of a Helm
+///   chart; written as `*.` before a path that is unambiguous
 record KeyPath(String letters, boolean mayBeNested) {
     private static final String NESTED = "*.";
 
@@ -19,7 +20,7 @@ record KeyPath(String letters, boolean mayBeNested) {
         return letters(key).equals(letters);
     }
 
-    /// Whether a key is this path below others.
+    /// Whether a key is this path nested under other keys.
     boolean isNestedIn(String key) {
         if (!letters(key).endsWith(letters)) {
             return false;
@@ -32,14 +33,14 @@ record KeyPath(String letters, boolean mayBeNested) {
         return false;
     }
 
-    /// Whether it occurs anywhere in a text, other than in a line that is a comment.
+    /// Whether this path occurs anywhere in a text, ignoring comment lines.
     boolean occursIn(String text) {
         return text.lines()
                 .filter(line -> !line.stripLeading().startsWith("#"))
                 .anyMatch(line -> letters(line).contains(letters));
     }
 
-    /// Whether a key is that of a block which this path leads through.
+    /// Whether a key is a prefix of this path, and so may name an enclosing block.
     boolean isBelow(String key) {
         return letters.startsWith(letters(key));
     }

@@ -7,22 +7,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A setting of the real system from which settings of the model follow.
+/// A configuration parameter of a real system, such as ZooKeeper's `tickTime`, as declared by a
+/// [Preset]: its default, unit and aliases. A [Formula] derives model settings from such
+/// parameters.
 public record Parameter(
         @Setting("the default: a value, or the product of a number and a parameter") String is,
         @Setting("the unit of a bare number: ms, s or m; absent if the parameter is not a duration")
                 Optional<String> unit,
         @Setting("aliases of the parameter") List<String> or) {
 
-    /// Whether its default follows from another parameter, as in `2 * tickTime`.
+    /// Whether the default is derived from another parameter, as in `2 * tickTime`.
     boolean isDerived() {
         return is.contains(" ");
     }
 
-    /// Its value from a text: a duration, or a number as in the files of the system. Of a switch,
-    /// `true` is 1.
+    /// Parses a value: a duration, or a bare number in the system's own unit. For a boolean
+    /// parameter, `true` is 1.
     ///
-    /// @throws IllegalArgumentException if it is neither; the message says why
+    /// @throws IllegalArgumentException if the text is malformed; the message gives the reason
     Amount read(String text) {
         if (unit.isEmpty() && text.matches("true|false")) {
             return new Amount(text.equals("true") ? 1 : 0, false);
@@ -37,7 +39,8 @@ public record Parameter(
         return Amount.of(Durations.parse(isNumber ? text + unit.get() : text));
     }
 
-    /// Whether a name means this parameter: letters and digits count, and the ends of paths.
+    /// Whether `name` refers to the parameter `known`. Case and punctuation are ignored, and `name`
+    /// may be a dotted path that ends in `known`.
     static boolean isMeant(String known, String name) {
         return plain(known).equals(plain(name))
                 || name.length() > known.length()
@@ -45,7 +48,7 @@ public record Parameter(
                         && name.charAt(name.length() - known.length() - 1) == '.';
     }
 
-    /// A name of it that is one word, as paths in `--set` need it.
+    /// A name for use in `--set` paths: the first alias if the given name contains dots.
     public String word(String name) {
         return name.contains(".") && !or.isEmpty() ? or.getFirst() : name;
     }

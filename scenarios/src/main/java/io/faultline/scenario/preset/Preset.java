@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a real system does about failures by default, as far as this model can say it.
+/// The default failure handling of a real system, such as Kubernetes or etcd, expressed as settings
+/// of the simulation model. Also records the sources, the system's own configuration parameters,
+/// and the behaviour that the model omits. An entry of `presets.yaml`.
 public record Preset(
         @Setting("the system, and the part of it that is modelled") String about,
         @Setting("the version that the defaults are taken from") String version,
@@ -32,12 +34,12 @@ public record Preset(
                                 + " protocol")
                 Optional<MemberSettings> withClients) {
 
-    /// Something that the system does.
+    /// A behaviour of the real system, with the source lines that implement it.
     public record Fact(
             @Setting("a description of the behaviour") String what,
             @Setting("the source lines that implement the behaviour") List<String> lines) {}
 
-    /// What is missing, as one sentence; nothing if nothing is.
+    /// One sentence that lists the behaviour that the model omits; empty if nothing is omitted.
     Optional<String> remark(String name) {
         return missing.isEmpty()
                 ? Optional.empty()

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Applies settings from the command line, which may use the names of the system whose preset the
-/// scenario has: `--set broker.session.timeout.ms=12000`.
+/// Applies `--set` overrides from the command line to a scenario's YAML tree. If the scenario uses
+/// a preset, an override may use the real system's name for a setting: `--set
+/// broker.session.timeout.ms=12000`.
 ///
 /// @param parameters the key of the mapping that holds the scenario's parameters
 /// @param keys the top-level keys of a scenario
@@ -91,7 +92,7 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
                 });
     }
 
-    /// The setting of the system that a name means. The scenario's own names take precedence.
+    /// Resolves a name to a setting of the real system. The scenario's own names take precedence.
     public Optional<String> setting(Mapping root, String name) {
         boolean isQualified = name.startsWith(AT + ".");
         var own = (isQualified ? name.substring(AT.length() + 1) : name).replace("\"", "");
@@ -105,7 +106,7 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
         return !keys.contains(first) && !Parameters.names(root, parameters).contains(name);
     }
 
-    /// The last entry for a setting, which is the one that counts.
+    /// The last entry for a setting, which overrides earlier ones.
     private Optional<Entry> entry(Mapping root, String setting) {
         var known = Presets.parameters(preset(root).orElseThrow());
         return written(root).orElseThrow() instanceof Mapping(_, var entries)

@@ -26,30 +26,31 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// The presets: `protocol: { preset: kubernetes }` stands for the settings of that system, and
-/// whatever else the scenario says of its protocol goes before them.
+/// Loads the presets from `presets.yaml` and expands them in scenarios. `protocol: { preset:
+/// kubernetes }` expands to the model settings for that system, with each [Formula] evaluated.
+/// Protocol settings that the scenario specifies itself take precedence.
 public final class Presets {
     private static final String NAME = "/presets.yaml";
     private static final String PROTOCOL = "protocol";
 
-    /// The key in a protocol that names one.
+    /// The key under `protocol` that names a preset.
     public static final String KEY = "preset";
 
-    /// Read when the first of them is asked for.
+    /// Lazy holder: the resource is read on first use.
     private static final class File {
         static final Mapping ALL = read(NAME);
     }
 
     private Presets() {}
 
-    /// The names of all presets, in order.
+    /// The names of all presets, sorted.
     public static List<String> names() {
         return all().entries().stream().map(Entry::name).sorted().toList();
     }
 
-    /// The preset of a name.
+    /// Looks up a preset by name.
     ///
-    /// @throws IllegalArgumentException if there is none
+    /// @throws IllegalArgumentException if there is no such preset
     public static Preset named(String name) {
         if (!names().contains(name)) {
             throw new IllegalArgumentException(unknown(name));
@@ -57,9 +58,9 @@ public final class Presets {
         return bound(Preset.class, filled(name, Map.of()), name);
     }
 
-    /// A preset with its default settings, as it is written.
+    /// The YAML text of a preset, evaluated with its default parameters.
     ///
-    /// @throws IllegalArgumentException if there is none of that name
+    /// @throws IllegalArgumentException if there is no such preset
     public static String text(String name) {
         named(name);
         return YamlWriter.write(filled(name, Map.of()));
@@ -93,8 +94,8 @@ public final class Presets {
         return "unknown preset '%s'%s".formatted(name, Names.known(name, names()));
     }
 
-    /// A scenario with the settings of the preset that it names, if it names one. What it leaves
-    /// out of the system is remarked.
+    /// Merges the settings of the scenario's preset, if any, into the scenario. Reports the
+    /// behaviour of the real system that the preset omits.
     public static Mapping fill(Mapping scenario, Inputs inputs) {
         if (!(scenario.get(PROTOCOL).orElse(null) instanceof Mapping protocol)
                 || protocol.get(KEY).isEmpty()) {
@@ -118,7 +119,7 @@ public final class Presets {
                         .orElse(own));
     }
 
-    /// The parameters that are beyond what the system takes.
+    /// One remark for each parameter that the real system would clamp.
     private static Stream<String> cuts(String name, Map<String, Amount> given) {
         if (given.isEmpty()) {
             return Stream.empty();
@@ -144,7 +145,8 @@ public final class Presets {
                                 .stream());
     }
 
-    /// A formula with `2 * tickTime` in place of a parameter that is left at such a default.
+    /// Replaces each parameter that is left at a derived default by that default, such as `2 *
+    /// tickTime`.
     private static Formula spelledOut(String name, Formula formula, Map<String, Amount> given) {
         var text = formula.text();
         for (var entry : parameters(name).entrySet()) {
@@ -155,14 +157,14 @@ public final class Presets {
         return new Formula(text);
     }
 
-    /// The keys beside `kind` that say which file a preset reads, and which part of it.
+    /// The keys next to `kind` that select a configuration file, and a part of that file.
     public static List<String> fileKeys(String name) {
         return ChosenPreset.fileKeys(name);
     }
 
-    /// The parameters that a scenario gives to the preset that it names.
+    /// The parameters that a scenario passes to its preset.
     ///
-    /// @param folder where their file is, if they have one
+    /// @param folder the directory against which a configuration `file` is resolved
     public static Map<String, Amount> given(Mapping scenario, Optional<Path> folder) {
         return scenario.get(PROTOCOL)
                 .filter(Mapping.class::isInstance)
@@ -173,8 +175,7 @@ public final class Presets {
                 .orElse(Map.of());
     }
 
-    /// The settings of a preset that follow from its parameters, by their paths in the protocol, in
-    /// their order there.
+    /// The formulas of a preset, keyed by their paths under `protocol`, in file order.
     public static SequencedMap<String, Formula> formulas(String name) {
         var formulas = new LinkedHashMap<String, Formula>();
         collect("", written(name).get(PROTOCOL).orElseThrow(), formulas);
@@ -191,7 +192,8 @@ public final class Presets {
         }
     }
 
-    /// A preset with its settings for these parameters; the others are as they are by default.
+    /// A preset with its formulas evaluated for the given parameters and the defaults of the
+    /// others.
     private static Mapping filled(String name, Map<String, Amount> given) {
         var preset = written(name);
         var parameters = withDefaults(name, given);
@@ -219,12 +221,12 @@ public final class Presets {
         return new Scalar(place, text, type);
     }
 
-    /// What the parameters of a preset are by default.
+    /// The default values of a preset's parameters.
     public static Map<String, Amount> defaults(String name) {
         return withDefaults(name, Map.of());
     }
 
-    /// The parameters of a preset, by their names in the files of the system.
+    /// The parameters of a preset, keyed by their names in the system's configuration files.
     public static SequencedMap<String, Parameter> parameters(String name) {
         var parameters = new LinkedHashMap<String, Parameter>();
         if (written(name).get("parameters").orElse(null) instanceof Mapping(_, var entries)) {
@@ -255,8 +257,8 @@ public final class Presets {
         };
     }
 
-    /// What a scenario says, and what a preset says besides. A part of another kind than in the
-    /// preset is all the scenario's own.
+    /// Deep-merges a preset into the scenario's settings, which take precedence. A mapping whose
+    /// `kind` or `class` differs from the preset's inherits nothing.
     private static Yaml merged(Yaml own, Yaml preset) {
         if (!(own instanceof Mapping(var place, var said))
                 || !(preset instanceof Mapping other)

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// A Sentinel may monitor several masters, each with settings of its own. A scenario models one.
+/// Selects the settings of one master from a Redis `sentinel.conf`. A Sentinel may monitor several
+/// masters, each with separate settings, but a scenario models only one.
 final class SentinelMasters {
     static final String PRESET = "redis-sentinel";
 
@@ -22,9 +23,9 @@ final class SentinelMasters {
 
     private SentinelMasters() {}
 
-    /// The entries of a file without those of other masters.
+    /// Filters out the entries that belong to other masters.
     ///
-    /// @param master the one that the scenario names; needed if their settings differ
+    /// @param master the master that the scenario names; required if the masters' settings differ
     /// @param named where the scenario names the file
     static List<ConfigEntry> choose(
             List<ConfigEntry> entries, Optional<Scalar> master, Place named) {

@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The parameters of a preset that a configuration file of the real system sets.
+/// Extracts the parameters of a preset from a configuration file of the real system, such as
+/// `zoo.cfg`. Matches the file's keys against the system's [FileLayout], rejects conflicting or
+/// unreadable values, and notes for the user which values were read, ignored or left at their
+/// defaults.
 final class SettingsFile {
     private static final int MOST_IGNORED = 3;
 
@@ -29,11 +32,11 @@ final class SettingsFile {
     private final List<String> notes = new ArrayList<>();
     private int found;
 
-    /// What a scenario asks of a file.
+    /// A scenario's request to read a configuration file.
     ///
-    /// @param named the name that it gives the file
-    /// @param master the Sentinel master that it chooses
-    /// @param overridden the parameters that it sets itself
+    /// @param named the file name as written in the scenario
+    /// @param master the Sentinel master that the scenario selects
+    /// @param overridden the parameters that the scenario sets itself
     record Request(
             String preset,
             ConfigFile file,
@@ -66,10 +69,10 @@ final class SettingsFile {
         noteDefaults(known);
     }
 
-    /// Reads a file in its own format. If that fails, it may be a plain list of settings, as in
-    /// `ttl = 30`, or an object that the MongoDB shell has printed.
+    /// Reads a file in its detected format. If that fails, tries to read it as a plain list of
+    /// settings, as in `ttl = 30`, or as an object printed by the MongoDB shell.
     ///
-    /// @throws ConfigException if it is not understood
+    /// @throws ConfigException if the file cannot be parsed
     static SettingsFile read(Request request) {
         var layout = FileLayout.of(request.preset());
         var format = ConfigFormat.of(request.file(), layout.format());
@@ -100,7 +103,7 @@ final class SettingsFile {
         return parameters;
     }
 
-    /// What was taken from where, what was not, and what is left at its default.
+    /// Notes for the user: which values were read from where, ignored, or left at their defaults.
     List<String> notes() {
         return notes;
     }
@@ -143,7 +146,7 @@ final class SettingsFile {
                 .forEach(entry -> notes.add("ignored " + quoted(entry) + " in " + entry.where()));
     }
 
-    /// Whether the key of an entry has a path in it, with something else around that.
+    /// Whether an entry's key contains one of the paths as a substring.
     private static boolean isMisspelt(ConfigEntry entry, List<KeyPath> paths) {
         return paths.stream().anyMatch(path -> path.mayBeNested() && path.occursIn(entry.key()));
     }
@@ -172,7 +175,8 @@ final class SettingsFile {
         });
     }
 
-    /// The entries of the first path that the file has: the last one of each key and scope.
+    /// The entries for the first path that occurs in the file: the last entry of each key and
+    /// scope.
     private List<ConfigEntry> candidates(List<KeyPath> paths) {
         for (var path : paths) {
             var matches = last(path::is);
@@ -206,8 +210,8 @@ final class SettingsFile {
         }
     }
 
-    /// Refuses a file that may set a parameter in a way that is not understood: inside a text, or
-    /// in a block that comes from elsewhere.
+    /// Rejects a file that may set a parameter in an unsupported way: inside a string value, or in
+    /// a block that is substituted from elsewhere.
     private void refuseHidden(String name, List<KeyPath> paths) {
         for (var entry : entries) {
             for (var path : paths) {

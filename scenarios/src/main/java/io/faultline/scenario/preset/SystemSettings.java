@@ -64,8 +64,8 @@ public final class SystemSettings {
         return derived.containsKey(path);
     }
 
-    /// The system's settings that determine a model setting, or any setting below a path. Switches
-    /// and defaults that follow another setting are left out.
+    /// The system's settings that determine a model setting, or any setting below a path. Boolean
+    /// settings and defaults that are derived from another setting are omitted.
     public List<String> behind(String path) {
         return derived.entrySet().stream()
                 .filter(it -> it.getKey().equals(path) || it.getKey().startsWith(path + "."))
@@ -110,7 +110,7 @@ public final class SystemSettings {
                 : value.text();
     }
 
-    /// The same system with some settings changed.
+    /// All settings of the system, with some changes applied.
     private Map<String, Amount> values(Map<String, Amount> changes) {
         var all = new LinkedHashMap<>(given);
         all.putAll(changes);
@@ -210,7 +210,7 @@ public final class SystemSettings {
                 .distinct();
     }
 
-    /// What a bare number counts, in nanoseconds; 1 if the setting is not a time.
+    /// The unit of a bare number, in nanoseconds; 1 if the setting is not a duration.
     private long unit(String name) {
         return parameters
                 .get(name)

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Rewrites the paths of the `-javaagent` options in a scenario.
+/// Rewrites the paths of the `-javaagent` options in a scenario, both in `jvmOptions` and in the
+/// JVM's option environment variables.
 ///
-/// @param change gives the new path; it is used if the old or the new one is an absolute path of an
-///   existing file, since other paths refer to the program's class path or files
+/// @param change maps a path to its replacement; applied only if the old or the new path is the
+///   absolute path of an existing file, since other paths refer to the program's class path or
+///   files
 public record AgentPaths(UnaryOperator<String> change) {
 
     private static final String OPTION = "-javaagent:";

@@ -24,11 +24,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
-/// The assertions that the code of programs makes with the [Antithesis
-/// SDK](https://antithesis.com/docs/using_antithesis/sdk/), whether that code runs or not. So it is
-/// known which of them were never reached.
+/// Scans the bytecode of the programs under test for assertions made with the [Antithesis
+/// SDK](https://antithesis.com/docs/using_antithesis/sdk/), so that assertions that no run reached
+/// can be reported.
 ///
-/// Jars that a manifest names count, and so do jars inside a jar, as Spring Boot packages them.
+/// The scan includes jars named by a manifest, and nested jars as packaged by Spring Boot.
 public final class AssertionCalls {
 
     private static final String SDK = "com/antithesis/sdk/";
@@ -43,12 +43,12 @@ public final class AssertionCalls {
     private final List<Assertion> named = new ArrayList<>();
     private final List<Unnamed> unnamed = new ArrayList<>();
 
-    /// A jar or folder, and when something in it was last written.
+    /// A cache key: a jar or directory, and the latest modification time of its files.
     private record Build(Path place, FileTime written) {}
 
     private AssertionCalls() {}
 
-    /// The assertions in those class paths that have the SDK, in the order of these.
+    /// Finds the assertions on the class paths that contain the SDK, in class path order.
     public static Assertions in(List<ClassPath> classPaths) {
         var found =
                 classPaths.stream()
@@ -161,7 +161,7 @@ public final class AssertionCalls {
                 .forEach(call -> add(call, file));
     }
 
-    /// The message is the last parameter but one.
+    /// Records a call of the SDK. An assertion's message is its second-to-last argument.
     private void add(StringArguments.Call call, String file) {
         var owner = call.instruction().owner().asInternalName();
         var method = call.instruction().name().stringValue();
@@ -182,7 +182,7 @@ public final class AssertionCalls {
                                                                 file + ":" + call.line()))));
     }
 
-    /// What a method of the SDK asks for: `alwaysLessThan` is a kind of `always`.
+    /// The assertion type of an SDK method; for example, `alwaysLessThan` is a kind of `always`.
     private static Optional<Demand> demand(String method) {
         return switch (method) {
             case "alwaysOrUnreachable" -> Optional.of(Demand.ALWAYS_OR_UNREACHABLE);

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The cached builds of one project, each under the digest of its inputs.
+/// Caches the Maven or Gradle builds of one user project, keyed by a digest of the build's inputs.
 ///
-/// Only the build tool knows all inputs and outputs. So the digest uses the layout that the last
-/// build reported, and a build is kept only if its own report leads to the same digest.
+/// Only the build tool knows all inputs and outputs. So the digest uses the [BuildLayout] that the
+/// last build reported, and a build is kept only if its own report leads to the same digest.
 final class BuildCache {
 
     private static final String FORCE = "FAULTLINE_REBUILD";
@@ -28,7 +28,7 @@ final class BuildCache {
     private final String kind;
     private int builds;
 
-    /// @param progress takes a sentence before the build tool starts
+    /// @param progress receives a message before the build tool starts
     BuildCache(ProjectBuild build, Consumer<String> progress) {
         this.build = build;
         this.progress = progress;
@@ -36,7 +36,7 @@ final class BuildCache {
         this.kind = "" + CacheEntry.of("build", identity).directory().getFileName();
     }
 
-    /// Whether the user asks for a build, whatever the cache holds.
+    /// Whether `FAULTLINE_REBUILD` forces a build, regardless of the cache.
     ///
     /// @throws IllegalArgumentException if the variable has an unknown value
     static boolean isForced(BuildEnvironment environment) {
@@ -48,7 +48,7 @@ final class BuildCache {
         return value.equals("true") || value.equals("1");
     }
 
-    /// The build of the current inputs.
+    /// Returns the build for the current inputs, running the build tool if necessary.
     ///
     /// @throws IllegalArgumentException if the build fails
     BuildSnapshot current(boolean isForced) throws IOException {

@@ -21,10 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The current state of the files and environment variables that a build depends on.
+/// A snapshot of the files and environment variables that the Maven or Gradle build of a user's
+/// project depends on. Walks the directories of a [BuildLayout], fingerprints each file, and
+/// computes the digest that [BuildCache] uses as its key.
 final class BuildInputs {
 
-    /// Variables that the build tools and the JVM read, whatever the build files say.
+    /// Variables that the build tools and the JVM read even if no build file mentions them.
     private static final Pattern TOOL_VARIABLE =
             Pattern.compile(
                     "MAVEN_(ARGS|OPTS|CONFIG|BASEDIR|SKIP_RC)|GRADLE_(OPTS|USER_HOME)"
@@ -32,7 +34,7 @@ final class BuildInputs {
 
     private static final Pattern WORD = Pattern.compile("[A-Za-z]\\w*");
 
-    /// Their files change all the time.
+    /// Virtual file systems, which are ignored because their files change constantly.
     private static final List<Path> VIRTUAL =
             List.of(Path.of("/proc"), Path.of("/sys"), Path.of("/dev"));
 
@@ -60,12 +62,12 @@ final class BuildInputs {
         digest = digest(all, words.collect(Collectors.toSet()), environment, emptyInputs);
     }
 
-    /// Changes whenever an input does.
+    /// A digest that changes whenever an input changes.
     String digest() {
         return digest;
     }
 
-    /// The watched files of the modules, and those that the build names.
+    /// The watched files of the modules, and the input files that the build names.
     Set<Path> files() {
         return files.keySet();
     }
@@ -107,7 +109,7 @@ final class BuildInputs {
         return found;
     }
 
-    /// The text of some files, as far as they exist and can be read.
+    /// Concatenates the text of files, skipping missing and unreadable ones.
     static String text(List<Path> files) {
         var text = new StringBuilder();
         for (var file : files) {

@@ -9,7 +9,8 @@ import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Finds the JDK for a build among those that are installed, or installs it from conda-forge.
+/// Finds an installed JDK of the version that a user's Maven or Gradle build needs, or installs one
+/// from conda-forge.
 record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
 
     private static final String REMEDY = "install it, and set JAVA_HOME_%s to its directory";
@@ -18,7 +19,7 @@ record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
     private static final List<String> IN_HOME =
             List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
 
-    /// @throws IllegalArgumentException if there is none, and none can be installed
+    /// @throws IllegalArgumentException if no such JDK is installed and none can be installed
     Path require(int version) {
         return installed(version)
                 .or(() ->

@@ -9,7 +9,8 @@ import java.util.Properties;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The files and directories that a build reads and writes. Paths are absolute and need not exist.
+/// The files and directories that a Maven or Gradle build reads and writes, grouped by [Role].
+/// Paths are absolute and need not exist.
 record BuildLayout(Map<Role, List<Path>> paths) {
 
     static final BuildLayout EMPTY = new BuildLayout(Map.of());

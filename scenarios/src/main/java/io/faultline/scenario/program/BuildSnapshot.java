@@ -15,16 +15,17 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The result of a build, stored in the cache with a copy of the compiled classes. The copy stays
-/// valid when the user cleans the project or compiles another branch.
+/// The result of a Maven or Gradle build, stored in the cache with a copy of the compiled classes.
+/// The copy stays valid when the user cleans the project or compiles another branch.
 ///
-/// @param reported what the build tool read and wrote, and the artifacts that it used
+/// @param reported the paths that the build tool read and wrote, and the artifacts that it used
 /// @param artifacts the digest of these artifacts
 record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String artifacts) {
 
     private static final String NAME = "modules.properties";
 
-    /// Spring Boot leaves these out of a packaged application: they restart it and start Docker.
+    /// Spring Boot omits these jars from a packaged application: they restart the application and
+    /// start Docker.
     private static final List<String> DEVELOPMENT_ONLY =
             List.of("spring-boot-devtools-", "spring-boot-docker-compose-");
 
@@ -144,14 +145,14 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
                 Optional.ofNullable(stored.getProperty(key + "launcher")).map(Path::of));
     }
 
-    /// Whether its class paths still exist.
+    /// Whether all class path entries of the modules still exist.
     boolean exists() {
         return modules.stream()
                 .flatMap(module -> ProjectModule.split(module.classPath()).stream())
                 .allMatch(Files::exists);
     }
 
-    /// Whether it exists, and the artifacts that it was built with are unchanged.
+    /// Whether the class paths still exist and the artifacts used by the build are unchanged.
     boolean isCurrent(BuildEnvironment environment) {
         return exists() && BuildInputs.ofArtifacts(reported, environment).equals(artifacts);
     }

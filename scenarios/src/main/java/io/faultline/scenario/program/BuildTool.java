@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What builds the programs of a project.
+/// The build tools, Gradle and Maven, with their conventional output directories. Used to suggest a
+/// build command when a path named in a scenario does not exist yet.
 enum BuildTool {
     GRADLE("build", "./gradlew installDist", "build.gradle", "build.gradle.kts"),
     MAVEN("target", "mvn package", "pom.xml");
@@ -15,17 +16,17 @@ enum BuildTool {
     private final String command;
     private final List<String> files;
 
-    /// @param output the folder into which it builds
-    /// @param files by which its projects are known
+    /// @param output the tool's output directory
+    /// @param files the build files that identify a project
     BuildTool(String output, String command, String... files) {
         this.output = Path.of(output);
         this.command = command;
         this.files = List.of(files);
     }
 
-    /// The command that makes something, if that is where such a tool puts what it makes.
+    /// The build command that would create a path, if the path is in a tool's output directory.
     ///
-    /// @param missing its absolute path
+    /// @param missing an absolute path that does not exist
     static Optional<String> commandFor(Path missing) {
         return Stream.iterate(missing, at -> at.getParent() != null, Path::getParent)
                 .flatMap(at -> Stream.of(values()).filter(tool -> tool.buildsInto(at)))
@@ -33,7 +34,7 @@ enum BuildTool {
                 .map(tool -> tool.command);
     }
 
-    /// Whether such a tool puts all that it makes into a folder.
+    /// Whether a directory is the output directory of a Gradle or Maven project.
     static boolean isOutput(Path folder) {
         return Stream.of(values()).anyMatch(tool -> tool.buildsInto(folder));
     }

@@ -16,13 +16,13 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
-/// A directory in the cache. It lists the checksums of its files, and is rebuilt if one of them is
-/// missing or damaged.
+/// A directory in Faultline's per-user cache, built on demand under a file lock. The entry stores
+/// the checksums of its files, and is rebuilt if a file is missing or corrupt.
 public record CacheEntry(Path directory) {
 
     private static final String CHECKSUMS = "checksums";
 
-    /// A JVM may hold a file lock only once.
+    /// Serialises builds within this JVM, which may hold a given file lock only once.
     private static final Object BUILDING = new Object();
 
     /// Fills an empty directory.
@@ -31,14 +31,14 @@ public record CacheEntry(Path directory) {
         void build(Path directory) throws IOException;
     }
 
-    /// @param key everything that its content depends on
+    /// @param key everything that the entry's content depends on
     public static CacheEntry of(String kind, String key) {
         var name = kind + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         return new CacheEntry(UserCache.folder().resolve(name));
     }
 
-    /// The directory, which is built first unless it is intact. Other threads and processes wait
-    /// for that.
+    /// Returns the directory, building it first unless it is intact. Other threads and processes
+    /// wait for the build.
     public Path get(Builder builder) throws IOException {
         if (!isIntact()) {
             synchronized (BUILDING) {
@@ -78,7 +78,7 @@ public record CacheEntry(Path directory) {
         }
     }
 
-    /// Has the next [#get] rebuild it.
+    /// Forces the next [#get] to rebuild the entry.
     void invalidate() throws IOException {
         Files.deleteIfExists(directory.resolve(CHECKSUMS));
     }

@@ -23,9 +23,11 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Where classes are looked for that are no part of this program.
+/// A class path of user code, such as programs under test or extensions. Parses Java's class path
+/// syntax, follows manifest `Class-Path` attributes, and converts between absolute paths and paths
+/// relative to a scenario file.
 ///
-/// @param places jars and folders
+/// @param places jars and directories
 public record ClassPath(List<Path> places) {
 
     private static final String ALL = "*";
@@ -33,12 +35,12 @@ public record ClassPath(List<Path> places) {
     private static final int MOST_FILES = 100_000;
     private static final FileMemo<Path, List<String>> MANIFESTS = new FileMemo<>();
 
-    /// Reads a class path as Java writes it: `lib/*` stands for all jars in a folder, here in the
-    /// order of their names.
+    /// Parses a class path in Java's syntax: `lib/*` stands for all jars in a directory, here
+    /// sorted by name.
     ///
     /// @param text the class path
-    /// @param whence what it was given by, for messages
-    /// @throws IllegalArgumentException if a part of it is not there
+    /// @param whence the option or setting that specified the class path, for error messages
+    /// @throws IllegalArgumentException if an entry does not exist
     public static ClassPath of(String text, String whence) {
         var places = new ArrayList<Path>();
         for (var part : text.split(File.pathSeparator)) {
@@ -49,18 +51,18 @@ public record ClassPath(List<Path> places) {
         return new ClassPath(List.copyOf(places));
     }
 
-    /// A class path whose places are said in full.
+    /// Makes every entry of a class path absolute.
     ///
-    /// @param folder where those begin that are not
+    /// @param folder the directory against which relative entries are resolved
     public static String inFull(String text, Path folder) {
         return changed(text, place -> inFull(place, folder));
     }
 
-    /// Where something is that a file in a folder names.
+    /// Resolves a path that is written in a file in the given directory.
     ///
-    /// If the file was moved out of its project after [#seenFrom], the way to the project leads
-    /// elsewhere; then the working directory is taken for the project, or else one of the
-    /// [InputCopies].
+    /// If the file was moved out of its project after [#seenFrom], the relative path no longer
+    /// leads to the project. The path is then resolved against the working directory, or else
+    /// replaced by one of the [InputCopies].
     static Path inFull(Path place, Path folder) {
         var original = original(place, folder);
         return InputCopies.replacing(original, place, folder).orElse(original);
@@ -79,11 +81,11 @@ public record ClassPath(List<Path> places) {
         return Files.exists(here) ? here : there;
     }
 
-    /// What else can be done about a place that is not there, if it may be that the file was moved
-    /// which names it.
+    /// A hint for the error message about a missing path, if the file that names the path may have
+    /// been moved out of its project; otherwise empty.
     ///
-    /// @param text places, as the file says them
-    /// @param folder that of the file
+    /// @param text the paths, as written in the file
+    /// @param folder the directory of the file
     static String ifMoved(String text, Path folder) {
         boolean isInProject =
                 folder.toAbsolutePath().normalize().startsWith(Path.of("").toAbsolutePath());
@@ -95,10 +97,11 @@ public record ClassPath(List<Path> places) {
                         + " directory";
     }
 
-    /// A class path as a file in a folder is to say it. People hand on a project as a whole, which
-    /// is what the working directory has; so the way to a place is said if both are in it, and else
-    /// the place in full. A way that leads up leads over the folder of the project, so that what
-    /// comes after that can be found [from there][#inFull].
+    /// Rewrites a class path for storage in a file in the given directory. Projects are shared as a
+    /// whole, and the working directory is taken as the project root. So an entry becomes relative
+    /// if both the entry and the file are inside the project, and stays absolute otherwise. A path
+    /// that leads upwards always passes through the project root, so that [#inFull] can resolve the
+    /// remainder from there.
     public static String seenFrom(Path folder, String text) {
         return changed(text, place -> seenFrom(folder, place));
     }
@@ -138,8 +141,7 @@ public record ClassPath(List<Path> places) {
         return List.of(place);
     }
 
-    /// What may be meant by something that is not there, another thing beside it; or else what
-    /// makes it.
+    /// A hint for a missing path: a similarly named sibling, or else the command that builds it.
     static String hint(Path missing) {
         var at = missing.toAbsolutePath().normalize();
         while (!Files.exists(at.getParent())) {
@@ -175,8 +177,8 @@ public record ClassPath(List<Path> places) {
         }
     }
 
-    /// The files in a folder, as far as they can be read; not all if the folder has more than
-    /// classes, such as that of a user.
+    /// Lists the readable files under a directory. Stops at a limit, in case the directory holds
+    /// far more than classes, as a home directory does.
     static List<Path> files(Path folder) {
         var found = new ArrayList<Path>();
         try {
@@ -203,7 +205,7 @@ public record ClassPath(List<Path> places) {
         }
     }
 
-    /// Its places, and those that the `Class-Path` attributes of their manifests name.
+    /// The entries, plus those named by the `Class-Path` attributes of their manifests.
     public List<Path> withManifests() {
         var all = new LinkedHashSet<Path>();
         places.forEach(place -> addWithManifest(place.toAbsolutePath().normalize(), all));
@@ -235,7 +237,8 @@ public record ClassPath(List<Path> places) {
         }
     }
 
-    /// Has this thread, and those that it starts, look there too.
+    /// Installs this class path as the context class loader of the current thread, and so of the
+    /// threads that it starts.
     public void use() {
         Thread.currentThread().setContextClassLoader(OwnCode.loader(places));
     }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Defines the roles `primary` and `leader` for the replicated services of a scenario, unless it
-/// has its own.
+/// Adds default definitions of the roles `primary` and `leader` to a scenario that has replicated
+/// services. Each role is recognised by patterns in the server's log output. Roles that the
+/// scenario defines itself are kept.
 final class ClusterRoles {
 
     private static final String ROLES = "roles";
@@ -59,7 +60,7 @@ final class ClusterRoles {
                 either(one.until(), other.until()));
     }
 
-    /// Each is a regular expression between slashes.
+    /// Combines two patterns of the form `/regex/` into their alternation.
     private static Optional<String> either(Optional<String> one, Optional<String> other) {
         return Stream.concat(one.stream(), other.stream())
                 .reduce((first, second) ->

@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Turns the `command` of a program into a launch under the supervisor.
+/// Turns the `command` of a scenario's program into the launch of a native process under the
+/// supervisor: resolves the executable, and sets up `PATH` and the visible directories.
 ///
 /// The program sees its directory as `/app`, and the installations of its runtimes under their real
-/// names.
+/// paths.
 public final class CommandProgram {
 
     /// The working directory of every command.
@@ -26,8 +27,8 @@ public final class CommandProgram {
     /// The runtimes that a shell script finds in the same place as the user's shell does.
     private static final List<String> RUNTIMES = List.of("python3", "node");
 
-    /// As in container images. Python would otherwise print its logs late, and lose them in a
-    /// crash.
+    /// Default environment variables, as in container images. Python would otherwise buffer its
+    /// logs, and lose them in a crash.
     private static final Map<String, String> DEFAULTS =
             Map.of("LANG", "C.UTF-8", "PYTHONUNBUFFERED", "1");
 
@@ -35,7 +36,7 @@ public final class CommandProgram {
     private final ProjectView view;
     private final ExecutableSearch search;
 
-    /// @param settings of a program that has a command
+    /// @param settings the settings of a program that has a `command`
     public CommandProgram(ProgramSettings settings) {
         this.settings = settings;
         this.view = new ProjectView(Path.of(settings.directory().orElse("")));
@@ -45,7 +46,7 @@ public final class CommandProgram {
                         Optional.ofNullable(settings.environment().get("PATH")).map(Literal::text));
     }
 
-    /// Why it cannot start, if it cannot.
+    /// The reason why the command cannot start; empty if it can.
     Optional<String> mistake() {
         try {
             var steps =
@@ -63,7 +64,7 @@ public final class CommandProgram {
         return search.require(command.getFirst().text());
     }
 
-    /// Its executable, and the entries of its directory.
+    /// The executable, and the entries of the program's directory.
     public Stream<Path> inputs() {
         return Stream.concat(
                 Stream.of(executable(settings.command().orElseThrow())), view.entries().stream());

@@ -7,7 +7,8 @@ import io.faultline.scenario.format.Literal;
 
 import java.util.Optional;
 
-/// The fixed result of a subprocess.
+/// Scenario settings that stub a subprocess started by a simulated program: the fixed output and
+/// exit code that the command returns.
 @Shorthand("stdout")
 public record CommandSettings(
         @Setting("the standard output; a final line break is added; default: none")

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Environments in the cache that each hold one package from conda-forge. The user's own
-/// `micromamba`, `mamba` or `conda` creates them, so its mirrors and proxies apply.
+/// Creates and caches conda environments, each with one package from conda-forge, such as a JDK or
+/// a database server. Runs the user's own `micromamba`, `mamba` or `conda`, so the user's mirrors
+/// and proxies apply.
 record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<String> progress) {
     private static final String COMPLETE = ".faultline-complete";
     private static final int QUOTED_LINES = 3;
@@ -36,9 +37,10 @@ record CondaEnvironments(BuildEnvironment environment, Path cache, Consumer<Stri
                 .filter(it -> Files.exists(it.resolve(COMPLETE)));
     }
 
-    /// Empty if it does not exist, and there is no tool to create it.
+    /// Returns the environment, creating it if necessary; empty if it does not exist and no conda
+    /// tool is installed.
     ///
-    /// @param remedy what the user can do if the tool fails
+    /// @param remedy advice for the user if the tool fails
     /// @throws IllegalArgumentException if the tool fails
     Optional<Path> get(String specification, String remedy) {
         return existing(specification)

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The initial data directory of a server, in the cache. The server's own tools make it inside a
-/// simulation, so it has the same bytes whenever and by whomever it is made.
+/// Creates and caches the initial data directory of a real server such as PostgreSQL. The server's
+/// own set-up tools run inside a simulation, so the directory is byte-identical regardless of when
+/// and by whom it is created.
 record DataTemplate(ServerRequest request, Installation installation, Consumer<String> progress) {
     private static final String HOST = "setup";
     private static final String ROOT = "root";
@@ -31,7 +32,7 @@ record DataTemplate(ServerRequest request, Installation installation, Consumer<S
 
     private static final int KEPT = 20;
 
-    /// Raise it when the supervisor changes what a set-up script writes.
+    /// Increment this when a change to the supervisor alters what a set-up script writes.
     private static final int REVISION = 1;
 
     /// @throws IllegalArgumentException if the set-up or the user's script fails

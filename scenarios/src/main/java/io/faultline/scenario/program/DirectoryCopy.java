@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Copies the `files` of a program into its root.
+/// Copies the `files` of a simulated program into the root directory of its host.
 ///
-/// A symbolic link to something outside is replaced by that content. Any other link stays a link,
-/// which the program resolves inside its root.
+/// A symbolic link that points outside the copied tree is replaced by its target's content. Any
+/// other link stays a link, which the program resolves inside its root.
 final class DirectoryCopy {
 
     /// A real directory that is being copied, and its copy.
@@ -78,7 +78,7 @@ final class DirectoryCopy {
         return !text.isAbsolute() && !directory.resolve(text).normalize().startsWith("..");
     }
 
-    /// Where a file of the root goes if a link among the copied files is its directory.
+    /// Resolves a path under the root whose parent directory is one of the copied links.
     Path throughLinks(Path file) {
         for (var link : links.entrySet()) {
             if (file.startsWith(link.getKey()) && !file.equals(link.getKey())) {

@@ -12,19 +12,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// Finds the executable of a command as a shell would, and the installations that it needs.
+/// Finds the executable of a program's command as a shell would, and the runtime installations that
+/// the executable needs. Follows symbolic links, `#!` lines and version manager shims.
 ///
 /// @param directory the real path of the working directory
-/// @param path the program's own `PATH`, if the scenario gives it one; else the user's is searched
+/// @param path the program's own `PATH`, if the scenario sets one; otherwise the user's is searched
 record ExecutableSearch(Path directory, Optional<String> path) {
 
     private static final int MAX_LINKS = 40;
     private static final int FIRST_LINE = 256;
 
-    /// What the shims of version managers stand for, by shim and directory.
+    /// Caches the executables behind version manager shims, by shim and working directory.
     private static final Map<List<Path>, Optional<Path>> SHIMS = new ConcurrentHashMap<>();
 
-    /// @throws IllegalArgumentException if there is none
+    /// @throws IllegalArgumentException if the command is not found
     Path require(String name) {
         return find(name).orElseThrow(() -> new IllegalArgumentException(problem(name)));
     }
@@ -88,7 +89,8 @@ record ExecutableSearch(Path directory, Optional<String> path) {
                         : name);
     }
 
-    /// The name of the file stays, because a virtual environment is recognised by it.
+    /// Resolves links in the directory but not in the file name, by which Python recognises a
+    /// virtual environment.
     private static Path inRealDirectory(Path file) {
         try {
             return file.getParent().toRealPath().resolve(file.getFileName());
@@ -97,7 +99,8 @@ record ExecutableSearch(Path directory, Optional<String> path) {
         }
     }
 
-    /// Asks pyenv, asdf, mise or a similar tool, whose directory has the tool's name.
+    /// Resolves a shim by running `which` of pyenv, asdf, mise or a similar tool. The tool's name
+    /// is taken from its directory.
     private Optional<Path> behindShim(Path shim) {
         var home = shim.getParent().getParent();
         var tool = home.getFileName().toString().replace(".", "");
@@ -124,7 +127,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
         }
     }
 
-    /// Those of an executable, of the targets of its links, and of its interpreter.
+    /// The installation directories of an executable, of its link targets, and of its interpreter.
     static Stream<Path> installations(Path executable) {
         return Stream.iterate(
                         Optional.of(executable),
@@ -153,7 +156,8 @@ record ExecutableSearch(Path directory, Optional<String> path) {
         }
     }
 
-    /// The installation that a directory of programs belongs to. A home directory is none.
+    /// The installation that a directory of executables belongs to. A user's home directory never
+    /// counts as an installation.
     static Path home(Path programs) {
         var parent = programs.getParent();
         boolean isBin = programs.endsWith("bin") || programs.endsWith("sbin");

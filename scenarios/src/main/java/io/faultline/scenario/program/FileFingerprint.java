@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
-/// The state of a file that a build reads.
+/// A fingerprint (size and CRC32C) of an input file of a Maven or Gradle build, used to detect when
+/// the project must be rebuilt.
 ///
-/// @param value changes when the file does
+/// @param value changes when the file changes
 /// @param variables the environment variables that the file refers to as `env.NAME`
 record FileFingerprint(String value, Set<String> variables) {
 

@@ -2,7 +2,8 @@ package io.faultline.scenario.preset.config;
 
 import io.faultline.scenario.format.Place;
 
-/// A configuration file cannot be understood.
+/// Thrown when a real system's configuration file cannot be parsed or interpreted. Carries the
+/// source position of the problem.
 public final class ConfigException extends RuntimeException {
     private final transient Place place;
 

@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.PatternSyntaxException;
 
-/// The text of a configuration file, and access to the files that it includes.
+/// The text of a real system's configuration file, as input to the format parsers. Maps line
+/// numbers to source positions, and loads included files with limits on their depth and number.
 public final class ConfigFile {
 
     /// How deeply values may be nested.
@@ -32,7 +33,7 @@ public final class ConfigFile {
     private final int depth;
     private final AtomicInteger includes;
 
-    /// @param notes takes what the user should know about how the file was read
+    /// @param notes receives notes for the user about how the file was read
     public ConfigFile(Path path, String text, Consumer<String> notes) {
         this(path, text, notes, 0, new AtomicInteger());
     }
@@ -60,13 +61,13 @@ public final class ConfigFile {
         return lines;
     }
 
-    /// What follows the last dot of its name, in lower case.
+    /// The part of the file name after the last dot, in lower case.
     String extension() {
         var name = String.valueOf(path.getFileName());
         return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /// Where the text of a line begins.
+    /// The position of the first non-blank character of a line.
     Place place(int line) {
         var source = source(line);
         return place(line, source.length() - source.stripLeading().length() + 1);
@@ -80,7 +81,7 @@ public final class ConfigFile {
         return line >= 1 && line <= lines.size() ? lines.get(line - 1) : "";
     }
 
-    /// Reports something that the file refers to and that is not read.
+    /// Notes that something the file refers to was not read.
     void skip(Place place, String what) {
         notes.accept(
                 "did not read %s, named in %s"
@@ -102,7 +103,7 @@ public final class ConfigFile {
         return Files.isRegularFile(resolve(name, named));
     }
 
-    /// A file that this one includes. Relative names start from the directory of this one.
+    /// Loads an included file. Relative names are resolved against this file's directory.
     ConfigFile include(String name, Place named) {
         return include(resolve(name, named), named);
     }

@@ -3,7 +3,8 @@ package io.faultline.scenario.preset.config;
 import java.util.List;
 import java.util.Optional;
 
-/// The formats of configuration files.
+/// The formats of real systems' configuration files from which presets can read parameters. Detects
+/// a file's format and dispatches to the matching parser.
 public enum ConfigFormat {
     YAML,
     JSON,
@@ -17,7 +18,7 @@ public enum ConfigFormat {
     ERLANG,
     SHELL;
 
-    /// All settings of a file and of those that it includes. Later ones override earlier ones.
+    /// Parses a file and its includes. Later entries override earlier ones.
     ///
     /// @throws ConfigException if the file is not valid in this format
     public List<ConfigEntry> read(ConfigFile file) {
@@ -43,7 +44,7 @@ public enum ConfigFormat {
         return byExtension(file.extension()).orElseGet(() -> byContent(file, usual));
     }
 
-    /// Whether the extension of a file settles its format.
+    /// Whether a file's extension determines its format.
     public static boolean isNamedBy(ConfigFile file) {
         return byExtension(file.extension()).isPresent();
     }

@@ -4,10 +4,11 @@ import io.faultline.scenario.format.Place;
 
 import java.util.function.IntPredicate;
 
-/// A position in a text, for the formats that have no library.
+/// A character scanner for the hand-written configuration file parsers. Tracks line and column for
+/// error messages.
 final class Cursor {
 
-    /// What [#peek] gives at the end of the text.
+    /// Returned by [#peek] at the end of the text.
     static final int END = -1;
 
     private final ConfigFile file;
@@ -20,7 +21,7 @@ final class Cursor {
         this(file, file.text(), 1);
     }
 
-    /// For a text that is a part of a file and begins on the given line.
+    /// Scans a fragment of a file that begins on the given line.
     Cursor(ConfigFile file, String text, int line) {
         this.file = file;
         this.text = text;

@@ -3,8 +3,8 @@ package io.faultline.scenario.preset.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The format of `rabbitmq.conf`: `key = value` or `include FILES` on each line, and `#` before a
-/// comment.
+/// Parses the Cuttlefish format of `rabbitmq.conf`: each line is `key = value` or `include FILES`,
+/// and `#` starts a comment.
 final class CuttlefishConfig {
     private CuttlefishConfig() {}
 

@@ -6,8 +6,8 @@ import io.faultline.scenario.format.Yaml.Scalar;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The Erlang term of an `advanced.config`: `[{kernel, [{net_ticktime, 120}]}].` has the key
-/// `kernel.net_ticktime`.
+/// Parses the Erlang term in a RabbitMQ `advanced.config` into flat entries. For example,
+/// `[{kernel, [{net_ticktime, 120}]}].` yields the key `kernel.net_ticktime`.
 final class ErlangConfig {
     private final Cursor in;
 
@@ -78,7 +78,7 @@ final class ErlangConfig {
         return terms;
     }
 
-    /// An atom, a number, a character, or strings that follow each other.
+    /// Reads an atom, a number, a character literal, or adjacent string literals.
     private String atom() {
         if (in.isAtAny("\"'")) {
             var text = new StringBuilder();

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// HCL as Consul reads it: attributes, labelled blocks, lists, heredocs and three kinds of comment.
-/// With `:` for `=` and calls as values, the same grammar covers the objects that the MongoDB shell
-/// prints, and with no separator at all, a plain `name value` on each line.
+/// Parses HCL configuration files as Consul does: attributes, labelled blocks, lists, heredocs and
+/// three kinds of comment. The grammar also accepts `:` for `=` and calls as values, to cover the
+/// objects that the MongoDB shell prints, and plain `name value` lines.
 final class HclConfig {
     private static final String DELIMITERS = "{}[](),;\"'#";
     private static final Set<String> NUMBER_TYPES =

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/// HOCON, read by Typesafe Config. The result depends on the files alone: the environment, system
-/// properties, the class path and URLs are not consulted.
+/// Parses HOCON configuration files into flat entries, using Typesafe Config. The result depends on
+/// the files alone: the environment, system properties, the class path and URLs are not consulted.
 final class HoconConfig {
     private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
 
@@ -72,7 +72,7 @@ final class HoconConfig {
         return ConfigFactory.parseString(file.text(), options).root();
     }
 
-    /// A value that refers to something outside the files is kept as it is written.
+    /// Flattens a value into entries. An unresolved substitution is kept as written.
     private void add(String path, ConfigValue value) {
         String text;
         try {
@@ -94,7 +94,7 @@ final class HoconConfig {
                 .place(origin.lineNumber());
     }
 
-    /// Looks for every kind of include beside the including file.
+    /// Resolves file and class path includes relative to the including file, and rejects URLs.
     private final class Includer
             implements ConfigIncluder,
                     ConfigIncluderFile,

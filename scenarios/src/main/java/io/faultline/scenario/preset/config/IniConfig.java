@@ -3,8 +3,8 @@ package io.faultline.scenario.preset.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/// INI as Ceph reads it. `#` and `;` begin a comment anywhere, a backslash escapes a character or
-/// continues the line, and blanks in a name count as underscores.
+/// Parses INI configuration files as Ceph does. `#` and `;` begin a comment anywhere, a backslash
+/// escapes a character or continues the line, and blanks in a name count as underscores.
 final class IniConfig {
     private IniConfig() {}
 

@@ -14,7 +14,8 @@ import tools.jackson.core.json.JsonReadFeature;
 import java.util.ArrayList;
 import java.util.List;
 
-/// JSON, with the comments, trailing commas and bare keys that .NET and JavaScript allow.
+/// Parses JSON configuration files into flat entries. Accepts the comments, trailing commas and
+/// unquoted keys that .NET and JavaScript allow.
 final class JsonConfig {
     private static final JsonFactory FACTORY =
             JsonFactory.builder()

@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/// Java properties. The JDK's reader gives no positions, so it gets one logical line at a time.
+/// Parses Java properties files into entries with line numbers. The JDK's parser reports no
+/// positions, so it is given one logical line at a time.
 final class PropertiesConfig {
     private PropertiesConfig() {}
 

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The directives of Redis and Sentinel: a name in any case, then arguments that may be quoted.
-/// `sentinel OPTION MASTER ... VALUE` becomes `sentinel.OPTION`, with the master as its scope.
+/// Parses Redis and Sentinel configuration files. Each line is a case-insensitive directive name
+/// followed by optionally quoted arguments. `sentinel OPTION MASTER ... VALUE` becomes the key
+/// `sentinel.OPTION`, with the master as its scope.
 final class RedisConfig {
     private static final int SENTINEL_WORDS = 4;
 

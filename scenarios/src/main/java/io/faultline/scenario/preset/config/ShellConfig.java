@@ -5,11 +5,12 @@ import io.faultline.scenario.format.Place;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Variables and command-line options, in environment files, JVM option files, scripts and systemd
-/// units. The text is split into words as by a POSIX shell, and nothing is executed.
+/// Extracts settings from the variables and command-line options in environment files, JVM option
+/// files, scripts and systemd units. The text is split into words as by a POSIX shell, and nothing
+/// is executed.
 ///
-/// Settings are `NAME=value`, `-Dname=value`, `--name=value`, `--name value` and Erlang's `-kernel
-/// name value`, also inside the value of another, as in `JVM_OPTS="-Xmx4g -Dname=value"`.
+/// Recognises `NAME=value`, `-Dname=value`, `--name=value`, `--name value` and Erlang's `-kernel
+/// name value`, also inside another value, as in `JVM_OPTS="-Xmx4g -Dname=value"`.
 final class ShellConfig {
     private static final int DEEPEST = 4;
     private static final String SEPARATORS = ";&|()";
@@ -42,7 +43,7 @@ final class ShellConfig {
         return inArguments(file, "", "", words);
     }
 
-    /// The settings in the value of another one, if that is a command line.
+    /// Extracts the settings from an entry whose value is a command line.
     static List<ConfigEntry> inValue(ConfigFile file, ConfigEntry entry) {
         var words = words(new Cursor(file, entry.value(), entry.place().line()));
         return inArguments(file, entry.key(), entry.scope(), words);
@@ -140,7 +141,7 @@ final class ShellConfig {
         return word.toString();
     }
 
-    /// Line breaks stay, so that words inside keep their line numbers.
+    /// Keeps line breaks, so that words inside the quotes keep their line numbers.
     private static void appendQuoted(Cursor in, StringBuilder word) {
         char quote = in.next();
         while (!in.isAtEnd() && in.peek() != quote) {

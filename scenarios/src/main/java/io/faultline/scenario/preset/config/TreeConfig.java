@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Flattens a document of YAML or JSON. Manifests and Compose files hold settings as command lines,
-/// environments and lists of names and values, so those are read too.
+/// Flattens a parsed YAML or JSON document into configuration entries with dotted keys. Also
+/// extracts settings from the command lines, environments and name/value lists that Kubernetes
+/// manifests and Compose files use.
 final class TreeConfig {
     private final ConfigFile file;
     private final List<ConfigEntry> entries = new ArrayList<>();
@@ -58,8 +59,8 @@ final class TreeConfig {
         entries.addAll(ShellConfig.inArguments(file, path, scope, words));
     }
 
-    /// An item with a `name` and a `value` is one setting. One with a `key`, such as a toleration
-    /// of Kubernetes, has that in its path.
+    /// An item with a `name` and a `value` is one setting. An item with a `key`, such as a
+    /// Kubernetes toleration, gets that key appended to its path.
     private void addItem(String path, String scope, Yaml item) {
         var name = text(item, "name");
         var value = item instanceof Mapping mapping ? mapping.get("value") : Optional.<Yaml>empty();

@@ -23,8 +23,8 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
 
-/// The `property` elements of Hadoop and Hazelcast. XInclude and Hazelcast's `import` are followed;
-/// external entities and DTDs are never loaded.
+/// A SAX handler that reads the `property` elements of Hadoop and Hazelcast XML configuration
+/// files. Follows XInclude and Hazelcast's `import`; never loads external entities or DTDs.
 final class XmlConfig extends DefaultHandler {
     private static final String PROPERTY = "property";
     private static final String VALUE = "value";
@@ -46,7 +46,7 @@ final class XmlConfig extends DefaultHandler {
     /// The depth of the element whose content is ignored; 0 if there is none.
     private int skipped;
 
-    /// The XInclude of a file that is missing, until its fallback is seen.
+    /// A pending XInclude of a missing file; cleared if the element has a fallback.
     private Runnable missingInclude;
 
     private XmlConfig(ConfigFile file, List<ConfigEntry> entries, Set<String> finals) {
@@ -61,7 +61,7 @@ final class XmlConfig extends DefaultHandler {
         return reader.entries;
     }
 
-    /// The file that a resource of Hazelcast or an XInclude names.
+    /// The file name in a Hazelcast resource or an XInclude, without its scheme.
     static String fileName(String resource) {
         for (var scheme : List.of("classpath:", "file://", "file:")) {
             if (resource.startsWith(scheme)) {

@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// YAML as other systems read it, which is less strict than for scenarios: it may have several
-/// documents, merge keys, tags and repeated keys.
+/// Parses the YAML configuration files of real systems into flat entries. More lenient than the
+/// scenario parser: accepts multiple documents, merge keys, tags and duplicate keys.
 final class YamlConfig {
     private static final int MOST_VALUES = 1_000_000;
 
