@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Completes a scenario file that has `clients`. The result, written and read again, is the same.
+/// Fills in the defaults of a scenario file that declares `clients`, by rewriting its YAML tree.
+/// The rewrite is idempotent: the result does not change when it is written and read again.
 public final class ClientDefaults {
 
     private static final String CLIENTS = "clients";
 
-    /// The faults that a service with one database must survive without losing data.
+    /// The default fault kinds, which a service with one database must survive without data loss.
     private static final List<String> FAULTS =
             List.of(
                     "crash",

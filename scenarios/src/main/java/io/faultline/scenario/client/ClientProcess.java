@@ -16,18 +16,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Turns a client into a process that runs [ClientDriver].
+/// Builds the simulated JVM process for a client that a scenario declares. The process runs
+/// [ClientDriver], and receives the client's settings as `key=value` arguments.
 public final class ClientProcess {
 
     private final List<String> arguments = new ArrayList<>();
 
     private ClientProcess() {}
 
-    /// @param index its position among the clients
+    /// Returns the process of one client.
+    ///
+    /// @param index the client's position among all clients
     /// @param services the backing service of each host
-    /// @param directory its root directory
-    /// @param verify the duration of the phase in which it reads the final state
-    /// @param load how its rate varies during chaos, if it does
+    /// @param directory the root directory of the process
+    /// @param verify the duration of the phase in which the client reads the final state
+    /// @param load how the request rate varies during chaos; empty for a steady rate
     /// @param probes whether each session continues after chaos until one of its writes succeeds
     public static Part of(
             String name,

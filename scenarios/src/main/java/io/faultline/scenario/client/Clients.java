@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Clients that are declared instead of programmed. The warm-up lasts until all are ready.
+/// The `clients` section of a scenario: test clients that are declared in YAML instead of written
+/// in Java. The warm-up phase is extended until every client reports that it is ready.
 public record Clients(
         @Setting(
                         value =
@@ -57,7 +58,8 @@ public record Clients(
         }
     }
 
-    /// The items of one client would be taken for duplicates of the other.
+    /// Rejects clients that share a list with service-assigned ids: the items of one client would
+    /// look like duplicates to the other.
     private static void checkAssignedIds(Map<String, DeclaredClient> clients) {
         clients.forEach((name, client) ->
                 clients.forEach((otherName, other) -> {

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A client. Its operations decide its workload: see [ClientWorkload].
+/// The settings of one test client in a scenario's `clients` section: the servers it connects to,
+/// its rate and concurrency, and a request template for each operation. The set of operations
+/// selects the [ClientWorkload].
 public record DeclaredClient(
         @Setting("the service that receives the HTTP requests; default: none")
                 Optional<HttpService> http,
@@ -149,7 +151,7 @@ public record DeclaredClient(
         return operations;
     }
 
-    /// The requests that it has, by their keys.
+    /// The defined requests, by operation name.
     public Map<String, RequestTemplate> operations() {
         return operations(write, append, read, list, copy, transfer, balances, transaction);
     }
@@ -167,7 +169,7 @@ public record DeclaredClient(
         return one.map(target).equals(other.map(target));
     }
 
-    /// The hosts to which it connects.
+    /// The hosts to which the client connects.
     public List<NodeId> hosts() {
         return Stream.of(
                         http.map(HttpService::hosts),

@@ -19,10 +19,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The classes of a client's process. An HTTP client needs only what comes with Faultline.
+/// Assembles the class path of a declared client's process. An HTTP client needs only jars that
+/// ship with Faultline; Kafka, Redis and SQL clients also need their client library.
 public final class DriverClassPath {
 
-    /// Without it, SLF4J warns on standard error that it has no provider.
+    /// Without this property, SLF4J warns on standard error that it has no provider.
     private static final String VERBOSITY = "slf4j.internal.verbosity";
 
     static final Map<String, String> PROPERTIES = Map.of(VERBOSITY, "ERROR");
@@ -38,10 +39,11 @@ public final class DriverClassPath {
 
     private DriverClassPath() {}
 
-    /// Maven fetches Kafka's client library, Jedis and the JDBC driver on first use.
+    /// Returns a client's class path. Maven fetches Kafka's client library, Jedis and the JDBC
+    /// driver on first use.
     ///
     /// @param services the backing service of each host
-    /// @throws IllegalArgumentException if it cannot
+    /// @throws IllegalArgumentException if a library cannot be fetched
     public static List<Path> of(
             DeclaredClient client, Function<String, Optional<ServiceKind>> services) {
         var fetched =
@@ -75,7 +77,7 @@ public final class DriverClassPath {
         }
     }
 
-    /// Why the library that the client will use rejects a JSONPath, if it does.
+    /// The error with which the client's JSONPath library rejects a path; empty if it is valid.
     public static Optional<String> mistakeIn(String path) {
         PROPERTIES.forEach(System.getProperties()::putIfAbsent);
         try {

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// How a client reaches a service over HTTP, and what its responses mean.
+/// The `http` settings of a declared client: the hosts, timeout and retries, and which status codes
+/// mean that a request succeeded, had no effect, or has an unknown outcome.
 public record HttpService(
         @Setting("the programs or hosts that serve the requests, which go to each in turn")
                 List<NodeId> hosts,

@@ -10,7 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How a client reaches Kafka.
+/// The `kafka` settings of a declared client: brokers, timeout, and producer and consumer
+/// properties.
 public record KafkaCluster(
         @Setting("the programs or hosts that are the brokers") List<NodeId> hosts,
         @Setting(value = "the port of each broker", byDefault = "9092") int port,

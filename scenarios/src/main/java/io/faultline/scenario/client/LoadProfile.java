@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The rate of all clients during chaos, relative to their configured rate. Its mean is 1, so
-/// varying the load does not make a run more expensive.
+/// A seeded schedule of idle periods and bursts for the clients during the chaos phase. Each step
+/// multiplies the configured request rate by a factor. The mean factor is 1, so varying the load
+/// does not make a run more expensive.
 ///
 /// @param steps consecutive periods that cover the chaos phase
 public record LoadProfile(List<Step> steps) {

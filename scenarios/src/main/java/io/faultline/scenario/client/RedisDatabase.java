@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// How a client reaches Redis.
+/// The `redis` settings of a declared client: how it connects to a Redis server or its Sentinels.
 public record RedisDatabase(
         @Setting(
                         "the program or hosts that run Redis; with several hosts, their Sentinels"

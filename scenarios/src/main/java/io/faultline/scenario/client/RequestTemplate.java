@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The request of one operation, with [Placeholders].
+/// The request that a declared client sends for one operation: an HTTP request, a Kafka record or
+/// topic read, a SQL statement, or a Redis command. Its texts may contain [Placeholders] such as
+/// `$id`, which the client replaces in each call.
 public record RequestTemplate(
         @Setting("the path of a GET request; default: none") Optional<String> get,
         @Setting("the path of a POST request; default: none") Optional<String> post,
@@ -137,7 +139,7 @@ public record RequestTemplate(
         }
     }
 
-    /// Whether it is a write whose id the service assigns.
+    /// Whether this is a write whose id the service assigns.
     boolean savesId() {
         return save.containsKey(Placeholders.ID);
     }
@@ -146,7 +148,6 @@ public record RequestTemplate(
         return !command.isEmpty();
     }
 
-    /// Whether it is neither for a topic nor for a database.
     public boolean isHttp() {
         return target().isPresent();
     }
@@ -169,7 +170,7 @@ public record RequestTemplate(
         return json.isPresent() || body.isPresent() || key.isPresent() || !headers.isEmpty();
     }
 
-    /// Everything in which a placeholder or a saved value can stand.
+    /// All texts that may contain a placeholder or a saved value.
     Stream<String> texts() {
         return Stream.concat(
                 Stream.of(get, post, put, patch, query, key, body, json.map(JsonText::text))

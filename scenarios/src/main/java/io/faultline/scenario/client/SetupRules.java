@@ -7,7 +7,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 
-/// What a client's set-up requests, and the values that they save, must satisfy.
+/// Validates the `setup` requests of a declared client, such as a login. They must use HTTP, and a
+/// value saved from a response may be used only by later HTTP requests.
 final class SetupRules {
     private SetupRules() {}
 

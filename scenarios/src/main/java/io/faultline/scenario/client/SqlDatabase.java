@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// How a client reaches a SQL database.
+/// The `sql` settings of a declared client: how it connects to PostgreSQL or MariaDB.
 public record SqlDatabase(
         @Setting(
                         "the programs or hosts that run PostgreSQL or MariaDB; of several"

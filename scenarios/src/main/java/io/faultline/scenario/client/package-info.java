@@ -1,2 +1,3 @@
-/// The `clients` of a scenario: their settings, and the processes that they become.
+/// Test clients that a scenario declares under `clients`: their settings, and the simulated
+/// processes that run them.
 package io.faultline.scenario.client;

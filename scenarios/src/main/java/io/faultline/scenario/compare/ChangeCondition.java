@@ -5,18 +5,18 @@ import io.faultline.scenario.compare.Figure.Unit;
 
 import java.util.regex.Pattern;
 
-/// By how much a figure may change before that is a regression, as in `detection.latency p99 >
-/// +10%`.
+/// A regression threshold for `compare`, such as `detection.latency p99 > +10%`. The condition is
+/// met if the metric changes beyond the bound and the excess is statistically significant.
 ///
-/// @param figure what is bounded
-/// @param above whether it is a regression to be above the bound, and not below it
-/// @param bound the change, in the unit of the figure, or as a share of what there was
-/// @param relative whether it is such a share
-/// @param text the condition as it was written
+/// @param figure the bounded metric
+/// @param above true if a change above the bound is a regression, false if one below it is
+/// @param bound the change, in the metric's unit or as a fraction of the base value
+/// @param relative whether the bound is a fraction
+/// @param text the condition as the user wrote it
 public record ChangeCondition(
         Figure figure, boolean above, double bound, boolean relative, String text) {
 
-    /// How many signatures of failures there are in the second results only.
+    /// The number of failure signatures that occur only in the new results.
     static final Figure NEW_SIGNATURES = new Figure("new.signatures");
 
     private static final Pattern SYNTAX =
@@ -26,17 +26,17 @@ public record ChangeCondition(
 
     /// Whether a condition is met.
     public enum Answer {
-        /// The change is beyond the bound, and that is not by chance.
+        /// The change is significantly beyond the bound.
         MET,
-        /// The change is beyond the bound, but that may be chance; or nothing is known.
+        /// The change is beyond the bound but not significantly, or there is no data.
         OPEN,
         /// The change is within the bound.
         NOT_MET
     }
 
-    /// Reads a condition.
+    /// Parses a condition.
     ///
-    /// @throws IllegalArgumentException with a sentence that says what would be right
+    /// @throws IllegalArgumentException if the text is invalid; the message gives the valid form
     public static ChangeCondition parse(String text) {
         var parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
@@ -79,9 +79,9 @@ public record ChangeCondition(
                 figure, above, isTime ? signed * nanos : signed, false, text.strip());
     }
 
-    /// Whether a difference meets it.
+    /// Tests a difference against this condition.
     ///
-    /// @param level how likely chance may be taken for a regression
+    /// @param level the significance level
     Answer answer(Difference difference, double level) {
         if (difference.pairs() == 0) {
             return Answer.OPEN;
@@ -97,7 +97,7 @@ public record ChangeCondition(
         return SignFlips.chance(beyond) <= level ? Answer.MET : Answer.OPEN;
     }
 
-    /// Whether a number of signatures meets it.
+    /// Tests a number of new failure signatures against this condition.
     Answer answer(long count) {
         return (above ? count > bound : count < bound) ? Answer.MET : Answer.NOT_MET;
     }

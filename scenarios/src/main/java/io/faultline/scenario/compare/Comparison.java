@@ -28,15 +28,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What differs between two results, and whether the second are worse. docs/guide/compare.md says
-/// how that is decided.
+/// Compares two stored results (runs, searches or sweeps), called base and new, and decides whether
+/// the new one is a regression.
+///
+/// Runs are paired by seed, and each metric gets a paired permutation test, with Holm's correction
+/// for multiple comparisons. docs/guide/compare.md describes the rules.
 public final class Comparison {
 
-    /// How often chance is taken for a difference: in this share of all comparisons at most,
-    /// however many figures are compared.
+    /// The family-wise significance level, which holds however many metrics are compared.
     private static final double LEVEL = 0.05;
 
-    /// One half is for runs that fail, the other for all other figures together.
+    /// Half of the level is for the failure rate, and half for all other metrics together.
     private static final double HALF = LEVEL / 2;
 
     private static final int REGRESSION = 4;
@@ -49,31 +51,31 @@ public final class Comparison {
     private final boolean isDefault;
     private final Optional<LogComparison> logs;
 
-    /// What came of a comparison, the most important first.
+    /// The result of a comparison, in order of precedence.
     enum Outcome {
-        /// What was asked for has become worse, and that is not by chance.
+        /// A regression condition is met, or a single run has a more severe exit code.
         REGRESSION,
-        /// There was nothing to compare.
+        /// No run has a counterpart.
         NOTHING_COMPARED,
-        /// All runs went in the same way, event by event.
+        /// All paired runs are identical, event for event.
         IDENTICAL,
-        /// Something differs, and not by chance.
+        /// There is a difference that noise does not explain.
         DIFFERENT,
-        /// What differs may be chance.
+        /// No difference is statistically significant.
         NO_DIFFERENCE_SHOWN
     }
 
-    /// A setting that differs.
+    /// A setting that differs between the scenarios.
     ///
-    /// @param before empty where the first scenario does not have it
-    /// @param after empty where the second does not
+    /// @param before empty if the base scenario lacks the setting
+    /// @param after empty if the new scenario lacks it
     record Setting(String path, String before, String after) {}
 
-    /// Runs that failed in one way.
+    /// The runs that share one failure signature.
     ///
-    /// @param before how many of the first
-    /// @param after how many of the second
-    /// @param example one of them
+    /// @param before their number in the base results
+    /// @param after their number in the new results
+    /// @param example one of the runs
     record Failures(String signature, long before, long after, Row example) {}
 
     private Comparison(
@@ -103,13 +105,13 @@ public final class Comparison {
         }
     }
 
-    /// Compares results.
+    /// Reads and compares two results.
     ///
-    /// @param before a folder of results, or a file in it
-    /// @param after another one
-    /// @param asked what counts as a regression; the usual if there is nothing
-    /// @param chosen the figures that are compared; the usual if there are none
-    /// @throws IllegalArgumentException if these cannot be compared, or not in this way
+    /// @param before the base results: a directory, or a file in it
+    /// @param after the new results
+    /// @param asked the regression conditions; empty for the default
+    /// @param chosen the metrics to compare; empty for the default
+    /// @throws IllegalArgumentException if the results are of different kinds or lack a metric
     public static Comparison of(
             Path before, Path after, List<ChangeCondition> asked, List<Figure> chosen) {
         var named =
@@ -168,7 +170,8 @@ public final class Comparison {
         return logs;
     }
 
-    /// One figure of each metric. Of the gaps between successes, only the longest is an outage.
+    /// By default, one statistic of each metric is compared: the mean, except for the gaps between
+    /// successes, where only the longest gap is an outage.
     private static boolean isUsual(String name) {
         var statistic = new Figure(name).statistic();
         boolean isGap = name.startsWith(ProgramMetrics.SUCCESS_GAP.key());
@@ -212,8 +215,8 @@ public final class Comparison {
                                         .collect(Collectors.joining(", "))));
     }
 
-    /// The figures whose difference is not by chance (Holm 1979). Those that differ in no pair are
-    /// not tested, since nothing could be shown of them.
+    /// The metrics that differ significantly, by Holm's step-down method (1979). Metrics that are
+    /// equal in every pair do not count as tests, since they cannot be significant.
     public static Set<Figure> shown(List<? extends Contrast> differences) {
         var shown = new LinkedHashSet<Figure>();
         var chances = new LinkedHashMap<Figure, Double>();
@@ -240,7 +243,7 @@ public final class Comparison {
         return pairing;
     }
 
-    /// All figures that both have.
+    /// The differences of all compared metrics that both sides have.
     List<Difference> differences() {
         return differences;
     }
@@ -249,13 +252,12 @@ public final class Comparison {
         return shown.contains(difference.figure());
     }
 
-    /// The differences that are not by chance; first that more or fewer runs fail, and then the
-    /// largest.
+    /// The significant differences: the failure rate first, then by decreasing size.
     List<Difference> shown() {
         return largestFirst(differences.stream().filter(this::isShown));
     }
 
-    /// What differs, be it by chance.
+    /// All nonzero differences, significant or not.
     List<Difference> measured() {
         return largestFirst(differences.stream().filter(difference -> !difference.isNone()));
     }
@@ -269,7 +271,7 @@ public final class Comparison {
                 .toList();
     }
 
-    /// How many pairs could show a difference if all of them differed in the same direction.
+    /// The fewest pairs that give a significant result if all differ in the same direction.
     int neededPairs() {
         long tested = Math.max(1, differences.stream().filter(it -> !it.isNone()).count());
         int pairs = 1;
@@ -283,7 +285,7 @@ public final class Comparison {
         return conditions;
     }
 
-    /// Whether a single run has come to a graver end than the one with the same seed before.
+    /// Whether a single run has a more severe exit code than the base run with the same seed.
     boolean isGraver() {
         return pairing.before().made() == Made.RUN
                 && pairing.sameSeeds()
@@ -296,7 +298,7 @@ public final class Comparison {
         return before != after && RunRecord.worse(before, after) == after;
     }
 
-    /// Whether nothing was said of what counts as a regression.
+    /// Whether the user gave no regression conditions.
     boolean isDefault() {
         return isDefault;
     }
@@ -317,15 +319,15 @@ public final class Comparison {
         return shown.isEmpty() ? Outcome.NO_DIFFERENCE_SHOWN : Outcome.DIFFERENT;
     }
 
-    /// Whether verdicts differ and no chance is in that: a single run was made again with its seed,
-    /// or the runs went as before and are judged in another way.
+    /// Whether verdicts differ in a way that noise cannot explain: a single run was rerun with its
+    /// seed, or the runs are identical and only the checks differ.
     boolean isJudgedOtherwise() {
         return !verdicts().isEmpty()
                 && (pairing.before().made() == Made.RUN || pairing.isIdentical());
     }
 
-    /// 4 for a regression; 2 if there was nothing to compare, or if a condition that was asked for
-    /// may be met by chance; 0 otherwise.
+    /// 4 for a regression; 2 if there was nothing to compare, or if one of the user's conditions is
+    /// undecided; 0 otherwise.
     public int exitCode() {
         return switch (outcome()) {
             case REGRESSION -> REGRESSION;
@@ -335,7 +337,7 @@ public final class Comparison {
         };
     }
 
-    /// The settings that differ. Of a sweep, those of the first two cells that differ in them.
+    /// The settings that differ. For a sweep, values come from the first cell pair that differs.
     List<Setting> settings() {
         var settings = new LinkedHashMap<String, Setting>();
         for (var cells : pairing.cells()) {
@@ -373,7 +375,7 @@ public final class Comparison {
                                 && !cells.after().scenario().isEmpty());
     }
 
-    /// The ways in which compared runs did not hold, those that became more frequent first.
+    /// The failure signatures of the compared runs, the largest increase first.
     List<Failures> failures() {
         var before = bySignature(Pairing.Pair::before);
         var after = bySignature(Pairing.Pair::after);
@@ -405,18 +407,18 @@ public final class Comparison {
         return rows;
     }
 
-    /// Those of the second results only.
+    /// The failures that occur only in the new results.
     List<Failures> newFailures() {
         return failures().stream().filter(failures -> failures.before() == 0).toList();
     }
 
-    /// Those of the first results only.
+    /// The failures that occur only in the base results.
     List<Failures> vanishedFailures() {
         return failures().stream().filter(failures -> failures.after() == 0).toList();
     }
 
-    /// The seeds of the runs whose verdict differs, by what it was and is: `held → violated`.
-    /// Nothing where the runs of a pair have different seeds.
+    /// The seeds whose verdict changed, keyed by the change, as in `held → violated`. Empty if the
+    /// runs of a pair have different seeds.
     SequencedMap<String, List<Long>> verdicts() {
         var changed = new TreeMap<String, List<Long>>();
         if (pairing.sameSeeds()) {
@@ -434,7 +436,7 @@ public final class Comparison {
         return changed;
     }
 
-    /// What was not compared, and why.
+    /// Notes on ignored runs and on other limits of the comparison.
     List<String> leftOut() {
         var remarks = new ArrayList<String>();
         var before = pairing.before();
@@ -491,19 +493,19 @@ public final class Comparison {
         }
     }
 
-    /// It on one screen, for people.
+    /// A summary for the terminal that fits on one screen.
     public String text() {
         return new ComparisonText(this).text();
     }
 
-    /// It as a page, with the timelines of both if they are runs.
+    /// The HTML report, which includes both timelines if single runs are compared.
     public String html() {
         return ComparisonPage.of(this).html();
     }
 
-    /// It as one JSON object, for machines.
+    /// The comparison as one JSON object.
     ///
-    /// @param version the version of the product
+    /// @param version the Faultline version
     public String json(String version) {
         return ComparisonJson.of(this, version);
     }

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A comparison as one JSON object. docs/guide/compare.md describes its fields.
+/// Serializes a [Comparison] of two results as JSON. docs/guide/compare.md describes the fields.
 final class ComparisonJson {
 
-    /// Goes up when a reader could break.
+    /// Incremented for every incompatible change.
     private static final int SCHEMA_VERSION = 1;
 
     private ComparisonJson() {}

@@ -21,12 +21,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// `compare.html`: the verdicts of both sides, what differs first, and, of two runs, both timelines
-/// on one clock.
+/// Renders a [Comparison] of two results as `compare.html`: both verdicts and the settings, metrics
+/// and failures that differ. For two single runs, it also shows the first divergence and both
+/// timelines on a common time axis.
 ///
-/// @param comparison what is told
-/// @param before the page of the first run, if one run was compared and has one
-/// @param after that of the second
+/// @param before the timeline of the base run, if single runs are compared and it has one
+/// @param after the timeline of the new run
 record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<RunPage> after) {
 
     private static final int MOST_ROWS = 30;
@@ -53,7 +53,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
         return both.page(title, html -> fill(Optional.of(both), html));
     }
 
-    /// Those of which both pages tell the same.
+    /// The shards whose timeline rows are equal in both reports.
     private List<String> alike() {
         var others = after.orElseThrow().partitions();
         return before.orElseThrow().partitions().entrySet().stream()

@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A comparison on one screen, the main difference first.
-///
-/// @param comparison what is told
+/// Renders a [Comparison] of two results for the terminal: a headline with the main difference,
+/// then the settings, metrics and failures that differ, shortened to about one screen.
 record ComparisonText(Comparison comparison) {
 
     private static final int MOST_FIGURES = 12;
@@ -67,7 +66,7 @@ record ComparisonText(Comparison comparison) {
                 + reason(outcome);
     }
 
-    /// What it rests on.
+    /// The reason for an outcome, for the headline.
     String reason(Outcome outcome) {
         return switch (outcome) {
             case REGRESSION -> regression();
@@ -106,7 +105,7 @@ record ComparisonText(Comparison comparison) {
         return comparison.verdicts().isEmpty() ? "" : "; " + String.join(", ", changedVerdicts());
     }
 
-    /// `violated → held`, and of more runs than one how many.
+    /// Changes such as `violated → held`, with counts if several runs are compared.
     private List<String> changedVerdicts() {
         boolean isOne = comparison.pairing().runs().size() == 1;
         return comparison.verdicts().entrySet().stream()
@@ -214,7 +213,7 @@ record ComparisonText(Comparison comparison) {
         }
     }
 
-    /// Of what is shown, or if it is nothing, of what was measured.
+    /// Adds the table of significant differences, or of all differences if none is significant.
     private void figures(List<String> lines) {
         var shown = comparison.shown();
         var measured = comparison.measured();

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// How a figure differs between two results, and how sure that is.
+/// The change of one metric between base and new results, with its p-value and confidence interval.
 public interface Contrast {
 
     Figure figure();
 
-    /// In how many pairs of runs it is.
+    /// The number of run pairs that have the metric.
     int pairs();
 
-    /// What it is in the first results.
+    /// The value in the base results.
     double from();
 
-    /// What it is in the second.
+    /// The value in the new results.
     double to();
 
     default double change() {
@@ -27,29 +27,29 @@ public interface Contrast {
     /// Whether nothing differs.
     boolean isNone();
 
-    /// How likely chance alone makes as large a difference.
+    /// The p-value: the probability that noise alone gives a difference at least this large.
     double chance();
 
-    /// The change that all seeds together would show, at 95 % confidence, where that can be said.
+    /// The 95% confidence interval of the change, if it can be computed.
     Optional<Confidence> interval();
 
-    /// The change as a share of what there was; infinite if that was nothing.
+    /// The change as a fraction of the base value; infinite for a change from 0.
     default double relative() {
         double change = change();
         return change == 0 ? 0 : change / Math.abs(from());
     }
 
-    /// How large the change is beside both values, from 0 to 1.
+    /// The absolute change, relative to the larger magnitude of the two values.
     default double size() {
         return change() == 0 ? 0 : Math.abs(change()) / Math.max(Math.abs(from()), Math.abs(to()));
     }
 
-    /// What it was and is: `elections 7 → 3`.
+    /// A short description, as in `elections 7 → 3`.
     default String sentence() {
         return "%s %s → %s".formatted(figure(), figure().written(from()), figure().written(to()));
     }
 
-    /// Both values, the change and its interval, for people.
+    /// Table cells for both values, the change and its interval.
     default List<String> written() {
         double relative = relative();
         return List.of(

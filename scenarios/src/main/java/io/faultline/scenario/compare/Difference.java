@@ -8,11 +8,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// How a figure differs between results that are compared pair by pair.
+/// The paired samples of one metric in base and new results. Computes the mean change, its p-value
+/// (with [SignFlips]) and its confidence interval.
 ///
-/// @param figure what differs
-/// @param before its values in the first results, one for each pair
-/// @param after its values in the second
+/// @param figure the metric
+/// @param before the base values, one for each pair of runs
+/// @param after the new values, in the same order
 public record Difference(Figure figure, double[] before, double[] after) implements Contrast {
 
     private static final double MISSED = 0.05;
@@ -32,7 +33,6 @@ public record Difference(Figure figure, double[] before, double[] after) impleme
         return Arrays.stream(after).average().orElse(Double.NaN);
     }
 
-    /// By how much the mean changes.
     @Override
     public double change() {
         return Arrays.stream(beyond(1, 0)).average().orElse(Double.NaN);
@@ -43,12 +43,12 @@ public record Difference(Figure figure, double[] before, double[] after) impleme
         return Arrays.stream(beyond(1, 0)).allMatch(value -> value == 0);
     }
 
-    /// In how many pairs it grows.
+    /// The number of pairs in which the metric increases.
     long larger() {
         return Arrays.stream(beyond(1, 0)).filter(value -> value > 0).count();
     }
 
-    /// In how many pairs it shrinks.
+    /// The number of pairs in which the metric decreases.
     long smaller() {
         return Arrays.stream(beyond(1, 0)).filter(value -> value < 0).count();
     }
@@ -58,16 +58,16 @@ public record Difference(Figure figure, double[] before, double[] after) impleme
         return SignFlips.chance(beyond(1, 0));
     }
 
-    /// By how much the second value of each pair exceeds so many times the first, and some more.
+    /// Returns `after - (times * before + more)` for each pair.
     double[] beyond(double times, double more) {
         return IntStream.range(0, before.length)
                 .mapToDouble(i -> after[i] - times * before[i] - more)
                 .toArray();
     }
 
-    /// The change that all seeds together would show, at 95 % confidence; nothing of one pair, or
-    /// where no pair differs. For runs that fail or do not, it is that of Clopper and Pearson
-    /// (1934) for the pairs that differ, and else Student's (1908) for the mean of the differences.
+    /// The 95% confidence interval of the mean change; empty for one pair, or if no pair differs.
+    /// Pass/fail outcomes use the Clopper-Pearson interval (1934) over the discordant pairs; other
+    /// metrics use Student's t interval (1908).
     @Override
     public Optional<Confidence> interval() {
         if (pairs() < 2 || isNone()) {

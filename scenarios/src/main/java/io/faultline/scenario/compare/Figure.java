@@ -9,26 +9,25 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
 
-/// A number that every run may have: a metric, if that is one number, or a statistic of it, such as
-/// `detection.latency p99`.
+/// Names one number per run that can be compared between results: a scalar metric, or a statistic
+/// of a distribution, such as `detection.latency p99`. Also formats values in the metric's unit.
 ///
-/// @param name its name in results
+/// @param name the name used in result files
 public record Figure(String name) {
 
-    /// The share of the runs that fail, of those that come to a conclusion.
+    /// The fraction of conclusive runs that fail.
     public static final Figure FAILING = new Figure("failing.runs");
 
     private static final MathContext FOUR_DIGITS = new MathContext(4);
     private static final int MANY = 10_000;
 
-    /// What it counts.
     public enum Unit {
         TIME,
         SHARE,
         NUMBER
     }
 
-    /// The metric, with the tags of a part of it.
+    /// The metric's name with its tag filter, without the statistic.
     public String metric() {
         return name.substring(0, end());
     }
@@ -43,7 +42,7 @@ public record Figure(String name) {
         }
     }
 
-    /// Tags may have spaces in them.
+    /// The index at which the metric ends. Tags may contain spaces.
     private int end() {
         int space = name.indexOf(' ', name.indexOf('}') + 1);
         return space < 0 ? name.length() : space;
@@ -64,7 +63,7 @@ public record Figure(String name) {
                 .anyMatch(metric -> metric.family() == Family.SHARE && metric.key().equals(whole));
     }
 
-    /// A value of it, for people.
+    /// Formats a value with its unit.
     public String written(double value) {
         return switch (unit()) {
             case TIME -> Quantity.time(Math.round(value));
@@ -73,7 +72,7 @@ public record Figure(String name) {
         };
     }
 
-    /// How much it changes, for people.
+    /// Formats a change with its sign and unit.
     public String change(double value) {
         var size = Math.abs(value);
         return (value < 0 ? "-" : "+")

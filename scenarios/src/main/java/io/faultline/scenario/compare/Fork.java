@@ -4,16 +4,17 @@ import io.faultline.scenario.compare.RunPage.Event;
 
 import java.util.List;
 
-/// Where two runs go apart.
+/// The first point at which two compared runs diverge, found by walking the event lists of their
+/// HTML reports in step.
 ///
-/// @param alike how many events both have in common before that
-/// @param before what happens next in the first run; nothing if it is over
-/// @param after what happens next in the second one
+/// @param alike the number of identical events before the divergence
+/// @param before the next few events of the base run; empty if it has ended
+/// @param after the next few events of the new run
 record Fork(int alike, List<Event> before, List<Event> after) {
 
     private static final int MOST = 4;
 
-    /// What either page has left out says nothing of a difference.
+    /// Ignores the kinds of event that either report has truncated, since they prove no difference.
     static Fork of(RunPage before, RunPage after) {
         var one = common(before, after);
         var other = common(after, before);
@@ -37,7 +38,7 @@ record Fork(int alike, List<Event> before, List<Event> after) {
         return events.subList(from, Math.min(from + MOST, events.size()));
     }
 
-    /// Whether they never do.
+    /// Whether the runs never diverge.
     boolean isNone() {
         return before.isEmpty() && after.isEmpty();
     }

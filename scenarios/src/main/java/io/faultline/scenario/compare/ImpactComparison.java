@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// What the faults cost on both sides of a comparison, over the runs that have a counterpart.
-/// Sweeps have no such rows, since their cells are different scenarios.
+/// Builds the side-by-side table of fault impact for a comparison of two results, from the runs
+/// that have a counterpart. Sweeps get no table, since their cells are different scenarios.
 record ImpactComparison(Pairing pairing) {
 
     /// Empty if neither side recorded its impact.

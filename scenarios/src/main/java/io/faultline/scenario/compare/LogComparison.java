@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The log lines that only one of two runs of programs has.
+/// Diffs the program logs of two runs, and lists the lines that occur in only one of them.
 ///
 /// Two releases or configurations diverge at once in timing and numbers, so lines are compared by
 /// their templates. A template that a run has before its first fault shows how that side starts,

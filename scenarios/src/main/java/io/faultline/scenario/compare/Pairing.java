@@ -15,17 +15,17 @@ import java.util.OptionalDouble;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 
-/// Which runs are compared with which. Runs with one seed belong together, and so do cells of
-/// sweeps with the same values. Where no seed is on both sides, the first run of one side is
-/// compared with the first of the other, and so on: then chance differs in a pair, too.
+/// Matches the runs of two stored results into pairs for a paired statistical test.
 ///
-/// Runs of different cells with one seed share their chance, so they count as one pair.
+/// Sweep cells are matched by parameter values, and runs by seed. If the results share no seed,
+/// runs are paired in seed order, so each pair also contains random variation. Runs of different
+/// cells with the same seed are correlated, so they are averaged into one pair.
 ///
-/// @param before what is compared
-/// @param after what it is compared with
-/// @param cells the cells that both have
+/// @param before the base results
+/// @param after the new results
+/// @param cells the cells that both results have
 /// @param sameSeeds whether the runs of a pair have the same seed
-/// @param pairs the runs of each pair; several of a sweep
+/// @param pairs for each seed, the matched runs of each cell
 record Pairing(
         StoredRuns before,
         StoredRuns after,
@@ -33,7 +33,7 @@ record Pairing(
         boolean sameSeeds,
         List<List<Pair>> pairs) {
 
-    /// Two runs.
+    /// A base run and its counterpart.
     record Pair(Row before, Row after) {}
 
     /// Two cells with the same values.
@@ -100,7 +100,7 @@ record Pairing(
         return pairs.stream().flatMap(List::stream).toList();
     }
 
-    /// Whether all runs went in the same way, event by event.
+    /// Whether the runs of every pair have the same trace fingerprint.
     boolean isIdentical() {
         return sameSeeds
                 && runs().stream()
@@ -113,7 +113,7 @@ record Pairing(
         return Seeds.of(runs().stream().map(pair -> pair.after().seed()).distinct().toList());
     }
 
-    /// How a figure differs in the pairs in which both sides have it.
+    /// The values of a metric in the pairs in which both runs have it.
     Difference difference(Figure figure) {
         if (figure.equals(Figure.FAILING)) {
             return difference(figure, Pairing::failing, Pairing::failing);

@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the page of a run that was made before tells of it.
+/// The timeline of an earlier run, parsed from the data embedded in its `report.html`. It lets a
+/// comparison show both timelines and find their first divergence without rerunning anything.
 ///
-/// @param data of its timeline
-/// @param end when it ended, in nanoseconds
-/// @param events what happened, one after the other
-/// @param partitions what the timeline shows of each partition that has a row of its own
-/// @param leftOut sentences that were said too often for the page to have them all, with `…` for
-///   their numbers
+/// @param data the embedded timeline data
+/// @param end the end of the run, in nanoseconds
+/// @param events the events, in order
+/// @param partitions the timeline bars of each shard that has its own row
+/// @param leftOut the event patterns that were too frequent for the report to list in full, with
+///   `…` for their numbers
 record RunPage(
         String data,
         long end,
@@ -38,9 +39,9 @@ record RunPage(
 
     private static final char NUMBER = '\u0001';
 
-    /// Something that happened.
+    /// One event of the report.
     ///
-    /// @param index of its entry in the trace
+    /// @param index the index of its trace entry
     /// @param pattern its text with `…` for numbers
     record Event(long index, long nanos, String text, String pattern, String actor) {
 
@@ -49,9 +50,9 @@ record RunPage(
         }
     }
 
-    /// Reads the page beside a result; nothing if there is none, or none with a timeline.
+    /// Reads the report of a result; empty if the report is missing or has no timeline.
     ///
-    /// @param results a folder of results, or a file in it
+    /// @param results a results directory, or a file in it
     static Optional<RunPage> beside(Path results) {
         var page =
                 (Files.isDirectory(results) ? results.resolve(NAME) : results.resolveSibling(NAME));

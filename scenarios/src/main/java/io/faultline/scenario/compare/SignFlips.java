@@ -5,24 +5,23 @@ import org.apache.commons.math3.special.Erf;
 
 import java.util.Arrays;
 
-/// The permutation test for paired values (Fisher 1935, Pitman 1937). If a change makes no
-/// difference, each difference in a pair is as likely as the same with the other sign. So the
-/// question is which share of all signs makes the sum as large as it is, or larger.
+/// The sign-flip permutation test for paired samples (Fisher 1935, Pitman 1937). Under the null
+/// hypothesis, each paired difference is equally likely to have either sign. The p-value is the
+/// fraction of sign assignments whose sum is at least as extreme as the observed sum.
 ///
-/// Nothing is assumed of the distribution. Where all differences are equally large, as those of
-/// runs that fail or do not, this is the sign test, or that of McNemar (1947).
+/// The test is distribution-free. If all differences have the same size, as with pass/fail
+/// outcomes, it reduces to the sign test, or McNemar's test (1947).
 final class SignFlips {
 
-    /// For up to so many differences, all signs are tried.
+    /// The most differences for which the test is exact; more use a normal approximation.
     private static final int TRIED = 16;
 
-    /// Sums that should be equal differ by less, in proportion.
+    /// The relative tolerance for comparing floating-point sums.
     private static final double ROUNDING = 1e-9;
 
     private SignFlips() {}
 
-    /// How likely chance alone makes the mean of some differences as far from 0 as it is, or
-    /// farther, in either direction; 1 if all are 0.
+    /// The two-sided p-value of the mean difference; 1 if all differences are 0.
     static double chance(double... differences) {
         var sizes = Arrays.stream(differences).filter(value -> value != 0).map(Math::abs).toArray();
         if (sizes.length == 0) {
@@ -40,11 +39,11 @@ final class SignFlips {
             return (double) asLarge(sizes, 1, sizes[0], sum * (1 - ROUNDING)) / all;
         }
         double squares = Arrays.stream(sizes).map(value -> value * value).sum();
-        // A sign that changes moves the sum by at least twice the least difference.
+        // Continuity correction: a flip moves the sum by at least twice the least difference.
         return Math.min(1, Erf.erfc(Math.max(0, sum - least) / Math.sqrt(2 * squares)));
     }
 
-    /// @param fewer how many have the sign that fewer have
+    /// @param fewer the number of differences with the rarer sign
     private static double ofSigns(int fewer, int all) {
         var signs = new BinomialDistribution(null, all, 0.5);
         return Math.min(1, 2 * signs.cumulativeProbability(fewer));

@@ -1,2 +1,2 @@
-/// What differs between two runs, searches or sweeps that were made before, and how sure that is.
+/// Compares two stored runs, searches or sweeps, and tests their differences for significance.
 package io.faultline.scenario.compare;

@@ -27,12 +27,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What came of each ascent towards a rare event, in a file that has one on each line, so that an
-/// estimate that was interrupted can go on. An ascent depends on its seed alone, so it makes no
-/// difference which were made before.
+/// The append-only log from which an interrupted rare-event [Estimate] resumes. Each line holds the
+/// result of one ascent, which is one independent repetition of multilevel splitting. An ascent
+/// depends only on its seed, so the order of completion does not matter.
 ///
-/// The first line says what the ascents are made of, and the last one that the estimate is
-/// complete. Several threads may share it.
+/// The first line holds the estimate's settings, and a last line marks completion. Thread-safe.
 public final class Ascents implements AutoCloseable {
 
     private static final String NAME = "ascents.ndjson";
@@ -51,11 +50,11 @@ public final class Ascents implements AutoCloseable {
         this.channel = channel;
     }
 
-    /// Begins an estimate in a folder, in place of one that is complete.
+    /// Starts a log in a directory, replacing any completed estimate.
     ///
-    /// @param version the version of the product
-    /// @throws IllegalArgumentException if there is one that is not
-    /// @throws FolderLock.InUse if another command is at work there
+    /// @param version the Faultline version
+    /// @throws IllegalArgumentException if the directory has an unfinished estimate
+    /// @throws FolderLock.InUse if another command is using the directory
     public static Ascents begin(
             Path folder, Scenario scenario, Peril peril, int runs, String version)
             throws IOException {
@@ -67,11 +66,11 @@ public final class Ascents implements AutoCloseable {
                 });
     }
 
-    /// Goes on with an estimate.
+    /// Reopens the log of an interrupted estimate.
     ///
-    /// @param version the version of the product
-    /// @throws IllegalArgumentException if there is none, or one of something else
-    /// @throws FolderLock.InUse if another command is at work there
+    /// @param version the Faultline version
+    /// @throws IllegalArgumentException if there is no estimate, or its settings differ
+    /// @throws FolderLock.InUse if another command is using the directory
     public static Ascents resume(
             Path folder, Scenario scenario, Peril peril, int runs, String version)
             throws IOException {
@@ -80,7 +79,7 @@ public final class Ascents implements AutoCloseable {
         return alone(folder, file -> unfinished(file, plan(scenario, peril, runs), ours));
     }
 
-    /// The versions of Faultline that made what is in a folder.
+    /// The versions of Faultline that produced the estimate in a directory.
     ///
     /// @throws IllegalArgumentException if there is no estimate
     public static MadeBy madeBy(Path folder) throws IOException {
@@ -93,13 +92,13 @@ public final class Ascents implements AutoCloseable {
         }
     }
 
-    /// What a file is to have in place of what it has.
+    /// Computes the initial content of the log, which replaces the existing file.
     @FunctionalInterface
     private interface Beginning {
         String of(Path file) throws IOException;
     }
 
-    /// Opens the file anew. Its folder is taken before anything in it is looked at.
+    /// Locks the directory, and only then reads, rewrites and opens the log.
     private static Ascents alone(Path folder, Beginning beginning) throws IOException {
         var lock = FolderLock.of(folder);
         try {
@@ -131,7 +130,7 @@ public final class Ascents implements AutoCloseable {
         }
     }
 
-    /// What is in a file without its end, and without a line that was cut off.
+    /// The content of the log without its completion marker or a torn last line.
     private static String unfinished(Path file, String plan, MadeBy version) throws IOException {
         var text = Files.readString(file);
         var whole = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
@@ -147,7 +146,7 @@ public final class Ascents implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /// Whether it is the same plan, whatever version has written it.
+    /// Whether the settings are the same, ignoring the version that wrote them.
     private static boolean isSame(String there, String plan) {
         try {
             return PlanText.ofSweep(MadeBy.without(there)).equals(PlanText.ofSweep(plan));
@@ -171,7 +170,7 @@ public final class Ascents implements AutoCloseable {
         return known;
     }
 
-    /// @param runs of each step; 0 if no run is split
+    /// @param runs the number of runs per level; 0 for plain Monte Carlo
     private static String plan(Scenario scenario, Peril peril, int runs) {
         return new JsonObject()
                 .with("schemaVersion", 1)
@@ -188,12 +187,12 @@ public final class Ascents implements AutoCloseable {
                 .toList();
     }
 
-    /// What came of the ascent with a seed, if it was made.
+    /// The logged result of the ascent with a seed.
     synchronized Optional<List<Step>> of(long seed) {
         return Optional.ofNullable(known.get(seed));
     }
 
-    /// Those that were made, in the order of their seeds.
+    /// All logged ascents, in seed order.
     synchronized List<List<Step>> all() {
         return known.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -201,13 +200,13 @@ public final class Ascents implements AutoCloseable {
                 .toList();
     }
 
-    /// An ascent is over.
+    /// Logs a finished ascent.
     synchronized void add(long seed, List<Step> steps) {
         known.put(seed, steps);
         write(new JsonObject().with("seed", seed).with("steps", steps).line());
     }
 
-    /// All ascents are over.
+    /// Marks the estimate as complete.
     public void complete() {
         write(END);
     }

@@ -13,22 +13,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A run that is known by its seed, and by where it left earlier ones: from then on it has other
-/// chances. It is made from the beginning, since a run cannot be copied.
+/// One trajectory in multilevel splitting for rare events: a seed, and the times at which the run
+/// is reseeded to branch off its ancestors. A simulation cannot be cloned, so each branch is
+/// replayed from time zero.
 ///
-/// @param rerolls where it left them, in order of time
+/// @param rerolls the branch points and their new seeds, in order of time
 record Branch(long seed, List<Reroll> rerolls) {
 
-    /// One that leaves this one after a time.
+    /// Returns a child that follows this branch until a time, and then uses a new seed.
     Branch leaving(SimTime after, long chances) {
         var all = new ArrayList<>(rerolls);
         all.add(new Reroll(after, chances));
         return new Branch(seed, List.copyOf(all));
     }
 
-    /// Makes the run, up to a step of a peril.
+    /// Simulates this branch until it reaches a level of the rare event.
     ///
-    /// @return when it was reached, if it was
+    /// @return the time at which the level was reached; empty if it never was
     Optional<SimTime> climb(Scenario scenario, Peril peril, int step) {
         var simulation = InProcessRunner.ready(scenario.withSeed(seed), rerolls);
         var climb = new Climb(peril, step);

@@ -9,7 +9,8 @@ import io.faultline.model.observation.Observed.QuorumGone;
 
 import java.util.Optional;
 
-/// Watches a run, and ends it when a step of a [Peril] is reached.
+/// Stops a simulation when it reaches a given splitting level of a rare event ([Peril]). The level
+/// is the number of shards that are down at once, which this listener counts from the trace.
 final class Climb {
 
     private final Peril peril;

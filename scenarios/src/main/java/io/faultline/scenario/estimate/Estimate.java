@@ -14,21 +14,21 @@ import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/// How likely a rare event is in a run.
+/// An estimate of the probability that a rare event, such as quorum loss, occurs in a run.
 ///
-/// By multilevel splitting with a fixed effort (Kahn and Harris 1951; Garvels 2000): runs that come
-/// one step closer to the event are continued with other chances, so many times in all for each
-/// step. The product of the shares that reach the next step is an unbiased estimate. That is done
-/// several times over, independently, and gives the interval.
+/// Uses plain Monte Carlo, or fixed-effort multilevel splitting (Kahn and Harris 1951; Garvels
+/// 2000): runs that reach one level (a step towards the event) are continued with new seeds, with
+/// the same number of runs at each level. The product of the fractions that reach the next level is
+/// an unbiased estimate. Independent repetitions, called ascents, give the confidence interval.
 ///
 /// @param peril the event
-/// @param probability that it happens in a run
-/// @param interval in which that lies, with a confidence of 95 %; nothing if the event was not
-///   seen, or all was done once only
-/// @param worth how many independent runs say as much, those with the same standard error; nothing
-///   if the event was not seen
-/// @param steps how many runs came from each step to the next, in all repetitions
-/// @param isPlain whether all runs were independent of each other, and nothing was split
+/// @param probability the estimated probability per run
+/// @param interval the 95% confidence interval; with splitting, empty if the event was not seen or
+///   there was only one repetition
+/// @param worth the number of independent runs that would give the same standard error; empty if
+///   the event was not seen
+/// @param steps the counts of each level, summed over all repetitions
+/// @param isPlain whether plain Monte Carlo was used
 public record Estimate(
         Peril peril,
         double probability,
@@ -37,32 +37,32 @@ public record Estimate(
         List<Step> steps,
         boolean isPlain) {
 
-    /// How many runs with other seeds [#isOneRun] makes.
+    /// The number of seeds that [#isOneRun] tries.
     public static final int FEW = 20;
 
-    /// What became of the runs that had reached one step.
+    /// The counts of one splitting level.
     ///
-    /// @param runs how many there were
-    /// @param reached how many of them reached the next
+    /// @param runs the number of runs started from the previous level
+    /// @param reached the number of those runs that reached this level
     public record Step(int runs, int reached) {
 
         Step plus(Step other) {
             return new Step(runs + other.runs, reached + other.reached);
         }
 
-        /// The share that reached the next step; 0 if there were no runs.
+        /// The fraction that reached the level; 0 if there were no runs.
         double share() {
             return runs == 0 ? 0 : (double) reached / runs;
         }
     }
 
-    /// A run that has reached a step.
+    /// An entrance state: a branch and the time at which it reached a level.
     private record Entrance(Branch branch, SimTime time) {}
 
-    /// Independent runs, of which a share has the event.
+    /// Estimates by plain Monte Carlo: the fraction of independent runs that have the event.
     ///
-    /// @param earlier those that were made before; gets the others
-    /// @param made is run after each; by several threads at once
+    /// @param earlier the log of finished runs, to which new runs are added
+    /// @param made called after each run, from several threads
     public static Estimate plain(
             Scenario scenario, Peril peril, int runs, Optional<Ascents> earlier, Runnable made) {
         var all =
@@ -90,9 +90,9 @@ public record Estimate(
                 true);
     }
 
-    /// What is known so far; nothing if that is nothing.
+    /// The partial estimate from a log; empty if the log has no results.
     ///
-    /// @param isPlain whether all runs are independent of each other
+    /// @param isPlain whether the log holds plain Monte Carlo runs
     public static Optional<Estimate> soFar(Peril peril, Ascents made, boolean isPlain) {
         var all = made.all();
         return all.isEmpty()
@@ -100,12 +100,12 @@ public record Estimate(
                 : Optional.of(isPlain ? ofRuns(peril, all) : ofAscents(peril, all));
     }
 
-    /// Splits runs at each step.
+    /// Estimates by multilevel splitting.
     ///
-    /// @param runs how many are made from each step
-    /// @param repetitions how often all of it is done
-    /// @param earlier repetitions that were made before; gets the others
-    /// @param made is run after each run; by several threads at once
+    /// @param runs the number of runs per level
+    /// @param repetitions the number of independent repetitions
+    /// @param earlier the log of finished repetitions, to which new ones are added
+    /// @param made called after each run, from several threads
     public static Estimate splitting(
             Scenario scenario,
             Peril peril,
@@ -139,7 +139,7 @@ public record Estimate(
         return new Estimate(peril, mean, interval(values), worth(mean, values), steps, false);
     }
 
-    /// What came of an ascent that was made before, or else is made now.
+    /// Returns the logged result of an ascent, or else executes and logs it.
     private static List<Step> recalled(
             long seed, Optional<Ascents> earlier, Runnable made, Supplier<List<Step>> ascent) {
         var known = earlier.flatMap(log -> log.of(seed));
@@ -158,8 +158,8 @@ public record Estimate(
         return List.of(new Step(1, time.isPresent() ? 1 : 0));
     }
 
-    /// Whether a few runs with other seeds are the same, to the nanosecond: if nothing that happens
-    /// depends on chance, no number of runs says more than one.
+    /// Whether a few seeds all give the same fingerprint. If the scenario has no randomness, more
+    /// runs add no information.
     public static boolean isOneRun(Scenario scenario) {
         return Experiment.run(
                                 FEW,
@@ -230,7 +230,7 @@ public record Estimate(
         return entrance.branch().leaving(entrance.time(), chance.nextLong());
     }
 
-    /// How many runs were made.
+    /// The total number of runs.
     public int runs() {
         return steps.stream().mapToInt(Step::runs).sum();
     }

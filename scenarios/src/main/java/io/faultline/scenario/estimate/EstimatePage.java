@@ -9,13 +9,14 @@ import io.faultline.scenario.campaign.Confidence;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/// `estimate.html`: how likely a rare event is, and how many runs came how close to it.
+/// Renders `estimate.html`, the report of a rare-event [Estimate]: the probability, its confidence
+/// interval, and the number of runs that reached each splitting level.
 ///
 /// @param scenario the name of the scenario
-/// @param found what is known; nothing if no repetition is complete
-/// @param isComplete whether all repetitions are
-/// @param command repeats the estimate
-/// @param version the versions of the product that made the runs
+/// @param found the estimate so far; empty if no repetition is complete
+/// @param isComplete whether all repetitions are complete
+/// @param command the command that reproduces the estimate
+/// @param version the Faultline versions that executed the runs
 public record EstimatePage(
         String scenario,
         Optional<Estimate> found,
@@ -25,9 +26,9 @@ public record EstimatePage(
 
     public static final String NAME = "estimate.html";
 
-    /// The page.
+    /// Renders the report.
     ///
-    /// @param howFar how far it is, if it goes on
+    /// @param howFar the progress text, if the estimate is still running
     public String html(Optional<String> howFar) {
         return CampaignHtml.page("estimate: " + scenario, howFar, html -> fill(howFar, html));
     }

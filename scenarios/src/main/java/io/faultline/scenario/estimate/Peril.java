@@ -4,19 +4,19 @@ import io.faultline.scenario.Scenario;
 
 import java.util.regex.Pattern;
 
-/// What may happen to a system, in truth, and how many steps lead there: each is one more partition
-/// that is unavailable at the same time.
+/// A rare event whose probability is to be estimated: quorum loss, or N shards down at once. For
+/// multilevel splitting, each additional shard that is actually unavailable is one step (level).
 ///
-/// @param name as on the command line
+/// @param name the name on the command line
 /// @param steps the number of steps, the last of which is the event itself
-/// @param isQuorumLoss whether it has happened only when no majority is left that can exchange
-///   messages, and not when so many are unavailable
+/// @param isQuorumLoss whether the last step requires that no majority can exchange messages,
+///   instead of a number of unavailable shards
 public record Peril(String name, int steps, boolean isQuorumLoss) {
 
     private static final String QUORUM_LOSS = "quorum-loss";
     private static final Pattern DOWN = Pattern.compile("([1-9][0-9]{0,6})-down");
 
-    /// What a step towards the event is called, from 1 on.
+    /// The label of a step, numbered from 1.
     public String step(int step) {
         return step == steps ? name : step + " down";
     }

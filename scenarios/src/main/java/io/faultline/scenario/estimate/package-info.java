@@ -1,2 +1,2 @@
-/// How likely rare events are.
+/// Estimates the probability of rare events by multilevel splitting or plain Monte Carlo.
 package io.faultline.scenario.estimate;

@@ -20,9 +20,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Advances a run that may have declared clients. It extends the warm-up until they are ready,
-/// plans the faults then, and announces each phase to them. All this happens between events. A run
-/// without clients is planned at once, and passed through.
+/// Drives a simulation through its phases when the scenario declares clients. It extends the
+/// warm-up until the clients are ready, then schedules the faults, and notifies the clients of each
+/// new phase. All of this happens between events. Without clients, the faults are scheduled
+/// immediately and the simulation simply runs.
 final class ClientPhases {
 
     private final Simulation simulation;
@@ -78,7 +79,7 @@ final class ClientPhases {
         }
     }
 
-    /// Runs to the end, or until the clients have had all their time to become ready.
+    /// Runs to the end, or until the clients miss their deadline to become ready.
     ///
     /// @param advance runs the simulation until a time
     Ended run(Function<SimTime, Outcome> advance) {

@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds a program that cannot start: before the first fault, it has exited in the same way three
-/// times in a row. Each further start would only cost time.
+/// Detects a simulated program that cannot start: before the first fault, it has exited in the same
+/// way three times in a row. The run then stops, since further restarts would only cost time.
 ///
-/// A start does not count if the program has listened on a port, or may be waiting for another one:
-/// a connection of it has failed, or some program has yet to start. An exit with code 0 counts only
-/// for a server of declared clients, since other programs may be periodic jobs.
+/// A start does not count if the program has listened on a port, or may be waiting for another
+/// program: one of its connections has failed, or some program has yet to start. Exit code 0 counts
+/// only for a server of declared clients, since other programs may be periodic jobs.
 public final class CrashLoop {
     /// How many equal exits make a loop.
     public static final int EXITS = 3;

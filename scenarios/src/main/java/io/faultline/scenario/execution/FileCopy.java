@@ -7,10 +7,11 @@ import io.faultline.model.runtime.disk.HostDisks;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// A request to copy the files of a host during a run.
+/// A request to copy a simulated host's files to a real directory for inspection, either at a
+/// virtual time or just before and after a power failure.
 ///
-/// @param at when they are copied, unless a crash is given; before the events of that time
-/// @param crash the power failure around which they are copied, into `before` and `after`
+/// @param at the time of the copy, unless a crash is given; precedes the events of that time
+/// @param crash the power failure around which the files are copied, into `before` and `after`
 /// @param to the absolute path of a directory that the copy creates
 public record FileCopy(String host, SimTime at, Optional<Integer> crash, String to) {
 

@@ -133,8 +133,8 @@ final class ForkedRunner implements Runner {
             options.add("-XX:+UseSerialGC");
             // A program's time is spread over too many methods for C2 to pay off.
             options.add("-XX:TieredStopAtLevel=1");
-            // To find out which classes and code are garbage takes a look at all that is not, so
-            // there should be much of them.
+            // Unloading classes and code requires tracing everything that is live, so let much
+            // garbage accumulate first.
             options.add("-XX:MetaspaceSize=256m");
             options.add("-XX:ReservedCodeCacheSize=256m");
             // The JVM enlarges its symbol table too late for a program with many classes.

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Executes one run of programs in a dedicated worker JVM, with thread dumps, a copy of files, or
-/// under a debugger.
+/// Executes one run of real programs in a dedicated worker JVM in order to inspect it at chosen
+/// virtual times: to take thread dumps, copy a host's files, or attach a debugger.
 public final class Inspection {
 
     private final List<SimTime> dumpsAt;
@@ -25,7 +25,7 @@ public final class Inspection {
         this(dumpsAt, debugServer, Optional.empty());
     }
 
-    /// One that only copies files.
+    /// Creates an inspection that only copies files.
     public Inspection(FileCopy copy) {
         this(List.of(), Optional.empty(), Optional.of(copy));
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The part of an [Inspection] that runs in the worker JVM. The worker must be discarded
-/// afterwards: its programs are not cleaned up, since a debugger may still be reading their
-/// threads.
+/// The job that executes an [Inspection] in a worker JVM: it runs the simulation, and pauses it for
+/// thread dumps, a file copy or a debugger. The worker must be discarded afterwards: its programs
+/// are not cleaned up, since a debugger may still be reading their threads.
 ///
 /// @param dumpsAt the times of the thread dumps
 /// @param debugAt the time at which a debugger takes over

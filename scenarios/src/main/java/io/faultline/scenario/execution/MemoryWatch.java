@@ -12,22 +12,23 @@ import java.lang.management.MemoryType;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Ends a run while there is memory left to judge it and to write what it observed.
+/// Stops a simulation before the JVM runs out of heap, so that its checks and reports can still
+/// complete.
 ///
-/// It looks at the part of the heap where the collector keeps what lives long, after every few
-/// thousand observations. What is garbage there does not count, so a run that fits is never ended.
+/// Every few thousand observations, it checks the occupancy of the old generation. It forces a
+/// garbage collection before it stops the run, so garbage alone never ends a run.
 public final class MemoryWatch implements Consumer<Trace.Entry> {
 
     private static final int PERIOD = 1 << 12;
     private static final double GIGABYTE = 1 << 30;
 
-    /// From which share on it is worth a collection to know what is garbage.
+    /// The old-generation occupancy at which a collection is forced.
     private static final double SUSPICIOUS = 0.8;
 
-    /// The share that may be in use after a collection.
+    /// The highest occupancy allowed after that collection.
     private static final double ALLOWED = 0.7;
 
-    /// Where long-lived objects are, if the collector says how much there is of them.
+    /// The old generation, if the collector reports its usage.
     private static final Optional<MemoryPoolMXBean> OLD =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -51,14 +52,14 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
         }
     }
 
-    /// Whether a run broke down because an event asked for more memory than there was.
+    /// Whether an `OutOfMemoryError` caused the failure. If so, records the shortage.
     public boolean explains(SimulationException broken) {
         boolean explained = broken.getCause() instanceof OutOfMemoryError;
         isShort |= explained;
         return explained;
     }
 
-    /// How many bytes of memory there are, if they were full.
+    /// The shortage, if the run ran out of memory.
     public Optional<SimulationOutput.Shortage> exhausted() {
         return isShort
                 ? Optional.of(
@@ -87,12 +88,12 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
                                 .formatted(outcome.clock(), needed, needed));
     }
 
-    /// Whether too little of the heap is left for a run to go on.
+    /// Whether too little of the heap is left for a run to continue.
     static boolean isFull() {
         return OLD.filter(MemoryWatch::isFull).isPresent();
     }
 
-    /// One at a time: where several runs find the heap full, one collection does for all.
+    /// Synchronized so that one collection serves all runs that find the heap full.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // else garbage would end a run
     private static synchronized boolean isFull(MemoryPoolMXBean old) {
         if (share(old) < SUSPICIOUS) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Ends a run whose programs print more than `limits.output`. No line is ever dropped from a run
-/// that goes on, since a check might be looking for it.
+/// Stops a simulation whose programs print more than `limits.output` bytes. It never drops lines to
+/// keep the run going, since a check might be looking for them.
 public final class OutputLimit {
 
     private static final Bytes DEFAULT = new Bytes(256_000_000);
@@ -55,7 +55,7 @@ public final class OutputLimit {
         }
     }
 
-    /// Who exceeded the limit, with the remedy.
+    /// If the limit was exceeded, a message with the host that printed most and the remedy.
     Optional<String> exceeded() {
         if (total <= limit.count()) {
             return Optional.empty();

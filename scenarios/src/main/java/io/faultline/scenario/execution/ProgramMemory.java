@@ -12,10 +12,11 @@ import java.lang.ref.SoftReference;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/// Ends a run whose programs fill the heap, and finds out which program did.
+/// A watchdog thread that stops a run when the simulated programs fill the worker JVM's heap, and
+/// reports which program holds the most memory.
 ///
-/// All programs share one heap, so an `OutOfMemoryError` in one of them says nothing about that
-/// program, and what it observes afterwards is discarded.
+/// All programs share one heap, so an `OutOfMemoryError` in one program does not show that this
+/// program is at fault. The trace after the error is discarded.
 final class ProgramMemory implements AutoCloseable {
 
     private static final long PERIOD = 50_000_000;
@@ -24,11 +25,11 @@ final class ProgramMemory implements AutoCloseable {
 
     private final Simulation simulation;
 
-    /// The JVM clears soft references before it throws an `OutOfMemoryError`, and with the options
-    /// of this JVM at no other time. So this one tells of an error that a program catches, too.
+    /// The JVM clears soft references before it throws an `OutOfMemoryError`, and with this JVM's
+    /// options at no other time. So this reference also reveals an error that a program catches.
     private final SoftReference<byte[]> reserve = new SoftReference<>(new byte[MEGABYTE]);
 
-    /// The size of the trace when there was last known to be room.
+    /// The size of the trace when memory was last known to be available.
     private volatile int beforeFull;
 
     private volatile boolean isFull;
@@ -60,8 +61,8 @@ final class ProgramMemory implements AutoCloseable {
         }
     }
 
-    /// What the run has left, or the part of it that can be trusted if memory ended it. In that
-    /// case, this JVM is of no further use.
+    /// Returns the output, truncated to its trustworthy prefix if the run ran out of memory. In
+    /// that case, this JVM must not be reused.
     public SimulationOutput checked(SimulationOutput remains) {
         boolean isExhausted = reserve.get() == null;
         if (isExhausted

@@ -26,7 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Turns prepared programs into the processes of one run, one for each host.
+/// Translates a scenario's `programs` settings into the specifications of the simulated JVM or
+/// native processes of one run, one for each host.
 record ProgramProcesses(
         Programs programs, Phases phases, long seed, ProgramDirectories directories) {
 

@@ -25,10 +25,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The simulation of a scenario, to be made in another JVM.
+/// A request to a worker JVM to simulate one scenario. The scenario is sent as text, and the worker
+/// parses it and runs it with [InProcessRunner].
 ///
-/// @param scenario what runs, with its faults drawn, as [ScenarioWriter] writes it
-/// @param places where classes are that it names and that are no part of this program
+/// @param scenario the scenario with its generated faults, as [ScenarioWriter] writes it
+/// @param places the class path of the user's extensions that the scenario names
 /// @param alteration as in [Run.Options], like `replay` and `agenda`
 /// @param tracesCalls whether the trace has every system call of native programs
 record RunJob(

@@ -6,10 +6,11 @@ import io.faultline.scenario.worker.Running;
 
 import java.util.function.Consumer;
 
-/// Tells a worker that its next run is the first of many.
+/// Notifies a worker JVM that its next run is the first of many with the same programs, so that its
+/// [LoaderPool] can prepare for reuse.
 ///
-/// The worker then no longer counts as new, so a run that spoils it or lacks memory is repeated in
-/// another one, with ordinary classes.
+/// The worker then no longer counts as fresh, so a run that corrupts it or runs out of memory is
+/// retried in another worker, with ordinary classes.
 record SeriesJob() implements Job<Boolean> {
 
     @Override

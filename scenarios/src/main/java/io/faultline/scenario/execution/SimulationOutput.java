@@ -15,22 +15,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a simulation leaves behind when it is over: all that judges a run, or compares it with
-/// another, is made of this. It may have been made in another JVM.
+/// The raw output of a finished simulation: its trace, its fingerprint and how it ended. Checks,
+/// reports and comparisons are all computed from it. It may come from a worker JVM.
 ///
-/// @param trace what was observed
+/// @param trace the recorded observations
 /// @param fingerprint the fingerprint of the trace
 /// @param eventHash the rolling hash over all events
-/// @param drawn how many draws each random stream gave, by name
+/// @param drawn the number of values taken from each random stream, by name
 /// @param outcome how the simulation ended
-/// @param failed the thresholds that ended it early, as they are written; none if it ended by
-///   itself
-/// @param failure the fault of our own that broke it down, if one did
-/// @param refusal what a program did that cannot be simulated, with a remedy, if that ended it
-/// @param memory how memory was short, if that ended it
-/// @param flood who exceeded the output limit, if that ended it
-/// @param partings how the network was cut
-/// @param diskLosses what each power failure discarded from the disk of a program, in order
+/// @param failed the text of the thresholds that aborted the run, if any
+/// @param failure the internal error that ended the run, if any
+/// @param refusal the unsupported operation of a program that ended the run, with a remedy
+/// @param memory the memory shortage that ended the run, if any
+/// @param flood the message about the exceeded output limit, if that ended the run
+/// @param partings the network partitions
+/// @param diskLosses the data that each power failure discarded from a program's disk, in order
 /// @param requests the requests behind the calls of declared clients
 /// @param dumps the thread dumps of programs that may hang
 public record SimulationOutput(
@@ -49,13 +48,13 @@ public record SimulationOutput(
         Requests requests,
         HangDumps dumps) {
 
-    /// Memory was full.
+    /// An exhausted heap.
     ///
-    /// @param heap how many bytes of it there were
-    /// @param cause which program filled it and how, with a remedy; nothing for a model
+    /// @param heap the heap size in bytes
+    /// @param cause which program filled the heap and how, with a remedy; empty for a model
     public record Shortage(long heap, Optional<String> cause) {}
 
-    /// All that is left of a run that was interrupted and had to be killed.
+    /// The empty output of an interrupted run whose worker had to be killed.
     static SimulationOutput abandoned() {
         var nothing = new Simulation(0);
         return new SimulationOutput(

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/// The virtual times at which one run is inspected. The run stops before the first event of such a
-/// time. A stop is not an event, so it does not change the run.
+/// Pauses a simulation at given virtual times and calls back to inspect it, for example to take a
+/// thread dump. The run pauses before the first event of each time. A stop is not an event, so it
+/// does not change the run.
 final class Stops {
 
     private final NavigableSet<SimTime> pending;

@@ -14,15 +14,17 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// A run with every message observed: made once more if they were not. Nothing else is different,
-/// so each entry of the run has its counterpart.
+/// A rerun that records every network message, for explaining a failure whose trace has none.
+/// Recording does not change the run, so each original entry has a counterpart in the detailed
+/// trace. Causal chains are computed on the detailed trace and mapped back. If the original run
+/// already recorded messages, its trace is used directly.
 ///
-/// @param run the trace of the run
-/// @param closer that with all messages
-/// @param counterparts where the entries of the run are in it
+/// @param run the original trace
+/// @param closer the trace with all messages
+/// @param counterparts for each original entry, its index in `closer`
 record CloserLook(Trace run, Trace closer, int[] counterparts) {
 
-    /// @param until the end of what is looked at
+    /// @param until the time at which the rerun may stop
     static CloserLook at(Scenario scenario, Original original, SimTime until) {
         if (scenario.observe().messages()) {
             var all = IntStream.range(0, original.trace().size()).toArray();
@@ -50,7 +52,7 @@ record CloserLook(Trace run, Trace closer, int[] counterparts) {
         return Changed.in(scenario, "observe", Changed.in(scenario.observe(), "messages", true));
     }
 
-    /// The chain that leads to an entry of the run.
+    /// The causal chain that leads to an entry of the original trace.
     CausalChain chain(int index, Silence.Terms terms) {
         var told = Authority.behind(closer.get(counterparts[index]), closer);
         var silence = Optional.of(new Silence(told, terms));

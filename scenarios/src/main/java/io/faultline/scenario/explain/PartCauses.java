@@ -31,13 +31,14 @@ import io.faultline.scenario.explain.Silence.Reason;
 
 import java.util.Optional;
 
-/// What led to an election, to the end of a lease, to a member that stops itself, and to a client
-/// that asks again, where that was silence, which the trace notes no cause for.
+/// Infers the causes of timeout-driven events for a failure explanation: elections, lease expiries,
+/// members that stop themselves, and client retries. The trace cannot link such an event to a
+/// message that never came, so this class searches backwards for the outage or fault behind it.
 final class PartCauses {
 
     private PartCauses() {}
 
-    /// What led to it; nothing if the cause that the trace notes will do.
+    /// The inferred cause of an event; empty if the cause recorded in the trace is sufficient.
     static Optional<Reason> of(OfPart what, Trace.Entry effect, Trace trace) {
         return switch (what) {
             case VoteAsked asked -> candidacy(asked, effect, trace);
@@ -80,7 +81,7 @@ final class PartCauses {
         };
     }
 
-    /// A member wants to lead since it has lost the election before, or hears from no leader.
+    /// A member asks for votes because it lost the previous election, or its leader is silent.
     private static Optional<Reason> candidacy(VoteAsked asked, Trace.Entry effect, Trace trace) {
         var before =
                 last(
@@ -101,7 +102,7 @@ final class PartCauses {
                 .map(lost -> Reason.noted(Optional.of(lost)));
     }
 
-    /// Nothing is heard from or on a node: since it is out, or else since a fault is in force.
+    /// Attributes a node's silence to its ongoing outage, or else to the latest fault.
     private static Optional<Reason> silence(
             NodeId node, String why, Trace.Entry effect, Trace trace) {
         return outage(node, effect, trace)
@@ -109,7 +110,7 @@ final class PartCauses {
                 .map(entry -> Reason.of(entry, Link.SILENCE, why));
     }
 
-    /// The last outage of a node that is not over.
+    /// The start of a node's ongoing outage.
     private static Optional<Trace.Entry> outage(NodeId node, Trace.Entry effect, Trace trace) {
         return partitionOn(node, trace).flatMap(partition -> outage(partition, effect, trace));
     }
@@ -127,19 +128,19 @@ final class PartCauses {
                 .filter(entry -> entry.what() instanceof PartitionDown);
     }
 
-    /// What a client suffers that is not the first to ask again comes of those who did before it.
+    /// Attributes the result of a request to earlier retries, or else to an outage or fault.
     private static Optional<Reason> repetition(
             PartitionId partition, Trace.Entry effect, Trace trace) {
         return repeated(partition, effect, trace).or(() -> trouble(partition, effect, trace));
     }
 
-    /// A partition is late because clients ask it again, if they do.
+    /// Attributes a shard's delay to client retries, if there were any.
     static Optional<Reason> repeated(PartitionId partition, Trace.Entry effect, Trace trace) {
         return firstRepetition(partition, effect, trace)
                 .map(entry -> Reason.of(entry, Link.DELAY, "clients keep retrying"));
     }
 
-    /// When the circuit breaker to a partition opened last.
+    /// The latest opening of the circuit breaker for a shard.
     private static Optional<Reason> opening(
             PartitionId partition, Trace.Entry effect, Trace trace) {
         return last(
@@ -152,7 +153,7 @@ final class PartCauses {
                 .map(entry -> Reason.noted(Optional.of(entry)));
     }
 
-    /// The first time that clients asked a partition again since a fault began.
+    /// The first retry of a request to a shard since the latest fault was injected.
     private static Optional<Trace.Entry> firstRepetition(
             PartitionId partition, Trace.Entry effect, Trace trace) {
         int from =
@@ -168,7 +169,7 @@ final class PartCauses {
         return Optional.empty();
     }
 
-    /// Why clients have no answer in time.
+    /// Why clients get no response in time.
     private static Optional<Reason> trouble(
             PartitionId partition, Trace.Entry effect, Trace trace) {
         return outage(partition, effect, trace)
@@ -176,7 +177,7 @@ final class PartCauses {
                 .map(entry -> Reason.of(entry, Link.SILENCE, partition + " does not respond"));
     }
 
-    /// With what the member on the node of a partition stopped itself, if it has not returned.
+    /// The entry in which the member on a shard's node stopped itself, unless it has returned.
     static Optional<Trace.Entry> stop(PartitionId partition, Trace.Entry effect, Trace trace) {
         return trace.all(PartitionPlaced.class)
                 .filter(placed -> placed.partition().equals(partition))
@@ -206,7 +207,7 @@ final class PartCauses {
         return CausalChain.last(trace, effect.index(), wanted);
     }
 
-    /// What happened to a request, which happens too often to be told elsewhere.
+    /// Describes a request event. Reports omit these events because they are too frequent.
     static String sentence(OfPart what) {
         return switch (what) {
             case RequestAnswered(var partition, _, _, var attempts) ->

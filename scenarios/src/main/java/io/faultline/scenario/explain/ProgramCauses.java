@@ -12,16 +12,16 @@ import io.faultline.scenario.explain.Silence.Reason;
 
 import java.util.Optional;
 
-/// What led to something that was seen of a program. The trace notes what the program did before,
-/// but not what became of its data.
+/// Links a lost write to the fault that probably caused it, for the failure explanation of a run of
+/// real programs. The trace records a program's earlier actions, but not what happened to its data.
 final class ProgramCauses {
 
-    /// So much of a line is shown.
+    /// The most characters of a line that are shown.
     private static final int SHOWN = 100;
 
     private ProgramCauses() {}
 
-    /// A look that lacks what was acknowledged comes of the first fault in between.
+    /// Attributes a read that misses an acknowledged write to the first fault between the two.
     static Optional<Reason> of(Trace.Entry effect, Trace trace, ClientHistory history) {
         if (!(effect.what() instanceof Printed)) {
             return Optional.empty();
@@ -39,7 +39,7 @@ final class ProgramCauses {
         return Optional.empty();
     }
 
-    /// What was seen of a program, and of which.
+    /// Describes an observation of a program, prefixed with the program's name.
     static String sentence(String program, ProgramObserved what) {
         var said = Narration.of(what).map(Narration::text).orElseGet(what::toString);
         return program

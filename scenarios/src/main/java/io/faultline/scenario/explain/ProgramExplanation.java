@@ -17,7 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Explains a failed run of programs from its evidence alone, without counterfactual runs.
+/// The explanation of a failed run of real programs, as text, JSON or HTML. It presents the
+/// evidence recorded for each failed check, and needs no counterfactual reruns.
 ///
 /// @param evidence not empty; the first is explained in full
 public record ProgramExplanation(

@@ -7,7 +7,8 @@ import io.faultline.report.program.FaultDirection;
 
 import java.util.Optional;
 
-/// Describes observations in explanations: as a report does, but with the direction of a fault.
+/// Formats a trace observation as a sentence for a failure explanation. The text is the same as in
+/// reports, except that an injected fault also states its direction.
 final class Sentences {
 
     private Sentences() {}

@@ -45,15 +45,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Why a partition was not heard in time, told from what became of its messages since it was heard
-/// last. What was over by then has nothing to do with it.
+/// Explains why a node timed out waiting for a shard's heartbeat or response. It examines the
+/// messages, outages and faults since the shard was last heard, and ignores anything earlier.
 ///
-/// Of several reasons that one counts without which it would have been heard: a message that was
-/// lost, or late on its way, if it was sent early enough; else what kept the partition from sending
-/// any. Where all came as usual, the listener was wrong.
+/// Of several candidates, it picks the one without which the message would have arrived in time: a
+/// lost or delayed message that was sent early enough, or else whatever kept the shard from
+/// sending. If messages arrived as usual, it blames the listener, for example its clock.
 final class Silence {
 
-    /// What is less likely than this is not taken to be chance if a fault can have done it.
+    /// A message loss less probable than this is attributed to a fault, if one could cause it.
     private static final double RARE = 0.001;
 
     private final Trace trace;
@@ -62,12 +62,12 @@ final class Silence {
     private final Map<PartitionId, NodeId> places = new HashMap<>(); // looked up, never iterated
     private final Map<String, NodeId> handlers = new HashMap<>(); // looked up, never iterated
 
-    /// How silence is measured in a scenario, and what its network does without any fault.
+    /// The failure detector's timing and the network's loss rate without faults.
     ///
-    /// @param patience how long it takes to give a partition up
-    /// @param period how often a partition is to be heard
-    /// @param suspicious how long it has to be silent to be suspected, if that is known
-    /// @param loss the share of messages that the network loses
+    /// @param patience the time until a silent shard is declared failed
+    /// @param period the heartbeat interval
+    /// @param suspicious the time until a silent shard is suspected, if known
+    /// @param loss the fraction of messages that the network loses
     record Terms(
             Duration patience, Duration period, Optional<Duration> suspicious, Probability loss) {
 
@@ -84,11 +84,11 @@ final class Silence {
         }
     }
 
-    /// Why a partition was not heard.
+    /// An inferred cause.
     ///
-    /// @param entry what led to it; nothing if that is not known, or was so all the time
-    /// @param why it in words, to be said after `since`; empty if the trace notes the cause
-    /// @param ground what was so all the time and led to it
+    /// @param entry the causing trace entry; empty if the cause is unknown or a permanent condition
+    /// @param why a clause to follow `since`; empty if the trace records the cause
+    /// @param ground the permanent condition that is the cause, such as a lossy network
     record Reason(Optional<Trace.Entry> entry, Link link, String why, Optional<String> ground) {
 
         static final String NOTHING_HEARD = "it is silent";
@@ -98,7 +98,7 @@ final class Silence {
             return new Reason(Optional.of(entry), link, why, Optional.empty());
         }
 
-        /// The cause that the trace notes, if it does.
+        /// The cause that the trace records, if any.
         static Reason noted(Optional<Trace.Entry> entry) {
             return new Reason(entry, Link.CAUSE, "", Optional.empty());
         }
@@ -107,24 +107,25 @@ final class Silence {
             return entry.isPresent() || ground.isPresent();
         }
 
-        /// What was so all the time.
+        /// A permanent condition as the cause.
         static Reason always(String why, String ground) {
             return new Reason(Optional.empty(), Link.DELAY, why, Optional.of(ground));
         }
 
-        /// The trace does not say why.
+        /// A cause that the trace does not reveal.
         static Reason unknown(String why) {
             return new Reason(Optional.empty(), Link.DELAY, why, Optional.empty());
         }
     }
 
-    /// Which node waited for a message of which partition.
+    /// A listener's wait for a message from a shard.
     ///
-    /// @param ear the node of the listener
-    /// @param asks the kind of message that asks for the one that is missing, if one does
-    /// @param tells the kind that is missing
-    /// @param name what it is called
-    /// @param until when the listener ran out of patience
+    /// @param mouth the shard's node
+    /// @param ear the listener's node
+    /// @param asks the kind of request that the missing message responds to, if any
+    /// @param tells the kind of the missing message
+    /// @param name the name of the missing message in explanations
+    /// @param until when the listener timed out
     private record Wait(
             PartitionId partition,
             NodeId mouth,
@@ -155,7 +156,7 @@ final class Silence {
         }
     }
 
-    /// @param trace one in which messages are observed
+    /// @param trace a trace that records messages
     Silence(Trace trace, Terms terms) {
         this.trace = trace;
         this.terms = terms;
@@ -171,7 +172,7 @@ final class Silence {
         }
     }
 
-    /// Why a partition was not heard, so that an entry came about.
+    /// Explains the silence of a shard that led to a trace entry.
     Reason of(PartitionId partition, Trace.Entry effect) {
         var wait = waitFor(partition, effect);
         int since = lastHeard(wait, effect);
@@ -203,7 +204,7 @@ final class Silence {
                 .orElseGet(() -> Reason.unknown(Reason.THOUGH_UP));
     }
 
-    // Who waited for what, and since when.
+    // The wait that timed out.
 
     private Wait waitFor(PartitionId partition, Trace.Entry effect) {
         var mouth = places.get(partition);
@@ -251,7 +252,7 @@ final class Silence {
                 until);
     }
 
-    /// The message with the complaint of another partition, if an entry came of one.
+    /// The message with another shard's complaint, if that message caused the entry.
     private Optional<MessageDelivered> complaint(Trace.Entry effect, MessageKind kind) {
         return effect.cause() != Trace.NO_CAUSE
                         && trace.get(effect.cause()).what() instanceof MessageDelivered delivered
@@ -265,8 +266,8 @@ final class Silence {
         return new SimTime(effect.time().nanos() - travelled);
     }
 
-    /// The index of the entry from which on silence was measured. What came at the very instant at
-    /// which the listener ran out of patience came behind that, or there would have been no reason.
+    /// The index of the entry from which the silence was measured. A message that arrived at the
+    /// instant of the timeout came after it, or the timeout would not have fired.
     private int lastHeard(Wait wait, Trace.Entry effect) {
         for (int i = effect.index() - 1; i > 0; i--) {
             if (trace.get(i).time().isBefore(wait.until()) && isHeard(trace.get(i).what(), wait)) {
@@ -299,11 +300,11 @@ final class Silence {
         return Optional.empty();
     }
 
-    // Who was down meanwhile.
+    // Outages during the wait.
 
-    /// A time at which a node was down.
+    /// A period in which a node was down.
     private record Outage(Trace.Entry from, Trace.Entry to) {
-        /// How much of it was after an instant.
+        /// The length of the outage after an instant.
         Duration within(SimTime since) {
             return to.time().since(from.time().isAfter(since) ? from.time() : since);
         }
@@ -322,7 +323,7 @@ final class Silence {
         }
     }
 
-    /// The last outage of a partition that was not over when it was heard last.
+    /// The shard's latest outage that ended after the shard was last heard.
     private Optional<Outage> outage(PartitionId partition, int since, Trace.Entry effect) {
         return outage(
                 since,
@@ -331,7 +332,7 @@ final class Silence {
                 what -> what instanceof PartitionDown(var down, _) && down.equals(partition));
     }
 
-    /// The last outage of the listener's node that was not over when it heard a partition last.
+    /// The listener's latest outage that ended after the shard was last heard.
     private Optional<Outage> deafness(Wait wait, int since, Trace.Entry effect) {
         return outage(
                 since,
@@ -355,7 +356,7 @@ final class Silence {
                 .flatMap(up -> last(up.index(), begin).map(down -> new Outage(down, up)));
     }
 
-    // What became of messages.
+    // Lost and delayed messages.
 
     /// The messages that were lost and would have been early enough.
     private List<Trace.Entry> lost(Wait wait, int since, Trace.Entry effect) {
@@ -372,7 +373,7 @@ final class Silence {
         return lost;
     }
 
-    /// Whether no time-out would have passed if a message sent then had arrived at once.
+    /// Whether a message sent at this time would have prevented the timeout, given no delay.
     private boolean isEarlyEnough(SimTime sent, Wait wait) {
         return !sent.isAfter(wait.until())
                 && (wait.tells() != MessageKind.HEARTBEAT
@@ -381,7 +382,7 @@ final class Silence {
                                 .orElse(true));
     }
 
-    /// The message that was on its way then, or waited to be heard.
+    /// The message that was in flight or queued at the timeout.
     private Optional<Trace.Entry> nextToArrive(Wait wait, int since) {
         for (int i = since + 1; i < trace.size(); i++) {
             var entry = trace.get(i);
@@ -399,7 +400,7 @@ final class Silence {
         return new SimTime(entry.time().nanos() - delay.toNanos());
     }
 
-    /// Whether messages took longer on their way than the partition took to send what was due.
+    /// Whether transit, as opposed to late sending, accounts for at least half of the delay.
     private boolean isSlow(Wait wait, int since, Trace.Entry later) {
         long begun = due(wait, since, later);
         long travelled = wait.until().nanos() - Math.max(begun, sent(later).nanos());
@@ -419,7 +420,7 @@ final class Silence {
                 && wait.isAsked(asked.message(), asked.from(), asked.to());
     }
 
-    /// From when on a message was due, or asked for.
+    /// The time at which a message became due, or was requested.
     private long due(Wait wait, int since, Trace.Entry later) {
         var last = trace.get(since);
         if (wait.tells() != MessageKind.HEARTBEAT) {
@@ -433,7 +434,7 @@ final class Silence {
                 + terms.period().toNanos();
     }
 
-    // Who had a hand in it.
+    // Attribution to faults.
 
     private Reason lost(Wait wait, List<Trace.Entry> lost, Trace.Entry effect) {
         double share = terms.loss().value();
@@ -486,9 +487,9 @@ final class Silence {
                 .isPresent();
     }
 
-    /// Why nothing was sent, or nothing is seen of it: messages are held up for as long as the
-    /// trace goes, or the partition is slow, or its clock is. What made it slow may be over: work
-    /// that has piled up since makes it late until it is heard in time again.
+    /// Explains a silence with no visible message: messages are delayed beyond the end of the
+    /// trace, or the shard or its clock is slow. The slowing fault may have healed, since its
+    /// backlog keeps the shard late until it is heard on time again.
     private Optional<Reason> held(Wait wait, int since, Trace.Entry effect) {
         return sure(on(since, effect), Impact.DELAY, wait)
                 .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.name("late")))
@@ -510,7 +511,7 @@ final class Silence {
         return strike.does(Impact.SLOWNESS) ? "it is slow" : Reason.THOUGH_UP;
     }
 
-    /// The index of the last entry by which a partition was heard in time, up to some entry.
+    /// The index of the last entry, up to `since`, in which the shard was heard on time.
     private int lastInTime(Wait wait, int since) {
         int later = since;
         for (int i = since - 1; i > 0 && wait.tells() == MessageKind.HEARTBEAT; i--) {
@@ -525,14 +526,14 @@ final class Silence {
         return later;
     }
 
-    /// Heartbeats that have waited for each other come together.
+    /// Delayed heartbeats arrive in a batch, much less than a period apart.
     private boolean isAboutAPeriod(Duration apart) {
         var twice = apart.multipliedBy(2);
         return twice.compareTo(terms.period()) >= 0
                 && twice.compareTo(terms.period().multipliedBy(3)) <= 0;
     }
 
-    /// Messages came as usual, and the partition was not heard all the same: the listener is wrong.
+    /// Explains a timeout although messages arrived as usual: the listener measured time wrongly.
     private Reason misjudged(Wait wait, int since, Trace.Entry effect) {
         var though = ", although heartbeats from " + wait.partition() + " arrive";
         var clock = "the clock of " + wait.listener();
@@ -558,21 +559,21 @@ final class Silence {
                 .orElse(Reason.unknown(wrong));
     }
 
-    /// The faults that can have done something since a partition was heard last, the latest first.
+    /// The faults in effect at some point between two entries, the latest first.
     private List<Blow> on(int since, Trace.Entry effect) {
         return strikes.latestFirst().stream()
                 .filter(strike -> strike.isOnBetween(since, effect.index()))
                 .toList();
     }
 
-    /// The first that is known to do something, and concerns the partition or who listens.
+    /// The first fault that is known to have the impact, and that targets the shard or listener.
     private Optional<Blow> sure(List<Blow> on, Impact impact, Wait wait) {
         return on.stream()
                 .filter(strike -> strike.does(impact) && strike.concerns(bothEnds(wait)))
                 .findFirst();
     }
 
-    /// The first that concerns them, and of which it is not known what it does.
+    /// The first fault with an unknown impact that targets the shard or listener.
     private Optional<Blow> unsure(List<Blow> on, Impact impact, Wait wait) {
         return on.stream()
                 .filter(strike -> strike.mayDo(impact) && !strike.does(impact))

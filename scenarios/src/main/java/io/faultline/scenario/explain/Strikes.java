@@ -29,12 +29,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The times at which faults struck in a run, from the first to the last, and what each did.
+/// An index of the fault injections in a trace, for failure explanations: when each began and
+/// ended, which shards it targeted, and its [Impact], such as message loss or a crash. The impact
+/// is declared by the fault's kind, or else inferred from the trace.
 final class Strikes {
 
     private final List<Blow> all = new ArrayList<>();
 
-    /// One of the times at which a fault struck.
+    /// One injection of a fault.
     static final class Blow {
         private final FaultInjected fault;
         private final Trace.Entry begin;
@@ -50,37 +52,37 @@ final class Strikes {
             this.said = Impact.of(fault);
         }
 
-        /// The entry with which it began.
+        /// The entry in which the fault was injected.
         Trace.Entry begin() {
             return begin;
         }
 
-        /// The entry with which it was over, if it ever was.
+        /// The entry in which the fault ended, if it did.
         Optional<Trace.Entry> end() {
             return end;
         }
 
-        /// Whether it is known to do something: its kind says so, or it was seen to.
+        /// Whether the fault has an impact, as declared by its kind or else as observed.
         boolean does(Impact impact) {
             return said.orElse(seen).contains(impact);
         }
 
-        /// Whether it may do something for all that is known.
+        /// Whether the fault has the impact, or nothing is known about its impact.
         boolean mayDo(Impact impact) {
             return does(impact) || said.isEmpty() && seen.isEmpty();
         }
 
-        /// Whether it had changed anything by some entry, and was in force after another.
+        /// Whether the fault took effect before entry `until`, and lasted beyond entry `since`.
         boolean isOnBetween(int since, int until) {
             return effect < until && end.map(entry -> entry.index() > since).orElse(true);
         }
 
-        /// Whether it concerns one of some partitions; one that names none may concern all.
+        /// Whether the fault targets any of the shards. A fault without targets may affect all.
         boolean concerns(Collection<PartitionId> partitions) {
             return fault.targets().isEmpty() || !Collections.disjoint(fault.targets(), partitions);
         }
 
-        /// A partition that it cut off is back, so the fault is over, even if it ended by itself.
+        /// Ends the fault when the last shard that it cut off is back, even without a heal event.
         private void isBack(PartitionId partition, Trace.Entry entry) {
             if (cutOff.remove(partition) && cutOff.isEmpty() && end.isEmpty()) {
                 end = Optional.of(entry);
@@ -90,7 +92,7 @@ final class Strikes {
 
     private Strikes() {}
 
-    /// Reads them off a trace in which messages are observed.
+    /// Builds the index from a trace that records messages.
     static Strikes in(Trace trace) {
         var strikes = new Strikes();
         var open = new HashMap<Strike, Blow>(); // looked up, never iterated
@@ -138,8 +140,8 @@ final class Strikes {
                 : strike(trace.get(lost.cause()).what(), strikes);
     }
 
-    /// The fault that took a partition out, or kept handlers apart, if it was no recovery and no
-    /// operator.
+    /// The fault that took a shard down or separated handlers; empty if a recovery or an operator
+    /// action did.
     private static Optional<Blow> culprit(
             Trace trace, Trace.Entry entry, Map<Strike, Blow> strikes) {
         for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
@@ -162,7 +164,6 @@ final class Strikes {
         };
     }
 
-    /// All of them, the latest first.
     List<Blow> latestFirst() {
         return Collections.unmodifiableList(all);
     }

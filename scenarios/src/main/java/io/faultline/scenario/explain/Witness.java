@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
-/// Chooses the observation to explain for a judgement that points at none.
+/// Chooses the trace entry to explain when a failed check does not point at one itself. For a
+/// cumulative threshold, it bisects the trace for the entry that crossed the bound. Otherwise it
+/// takes the last failure or outage.
 final class Witness {
 
     private Witness() {}
@@ -51,7 +53,7 @@ final class Witness {
                 .findFirst();
     }
 
-    /// Whether it bounds, from above, something about a partition that only grows during a run.
+    /// Whether the threshold is an upper bound on a per-shard count or a per-fault latency.
     private static boolean isCumulative(Threshold threshold) {
         var metric = threshold.part().metric();
         boolean isUpper = !threshold.comparison().holds(Double.MAX_VALUE, threshold.bound());
@@ -103,7 +105,7 @@ final class Witness {
         return measuring.found(part).value(statistic).orElse(0);
     }
 
-    /// The failure behind an entry in which a partition is back; otherwise the entry itself.
+    /// For a shard's recovery, the preceding declaration of failure; otherwise the entry itself.
     private static Trace.Entry declaration(Trace.Entry entry, Trace trace) {
         var partition =
                 switch (entry.what()) {
