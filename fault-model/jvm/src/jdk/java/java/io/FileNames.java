@@ -15,15 +15,18 @@ import java.nio.file.WatchService;
 import java.util.Arrays;
 import java.util.Objects;
 
-/// Has programs find their own files by the names that they give to `java.io`.
+/// Confines a simulated program's `java.io` file operations to its host's private directory tree.
+///
+/// The methods replace the JDK's calls that take a path. They translate it through the host's
+/// [Folder], deny writes outside the host's own files, and report changes to the simulated disk.
 public final class FileNames {
 
-    /// What every file system says of its size and its free space.
+    /// The total and free space that every simulated file system reports.
     private static final long SPACE = 100L << 30;
 
     private FileNames() {}
 
-    /// The files of the program that calls; null if it is none that runs in virtual time.
+    /// Returns the calling program's file tree; null outside a simulation, or if it has none.
     private static Folder folder() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.folder();
@@ -65,8 +68,7 @@ public final class FileNames {
         return new File(folder().entry(file.getPath()));
     }
 
-    /// Whether a program that runs in virtual time may only read a file: its class path is that of
-    /// its user.
+    /// Whether a file is read-only for the calling program, as the user's real class path is.
     private static boolean isForeign(File real) {
         var folder = folder();
         return folder != null && !folder.isOwn(real.getPath());
@@ -116,7 +118,7 @@ public final class FileNames {
         DeleteOnExitHook.runHooks();
     }
 
-    /// Tells the disk and watch services if a call has changed the attributes of a file.
+    /// Notifies the disk and watch services if a call has changed the attributes of a file.
     private static boolean modified(File real, boolean hasSucceeded) {
         if (hasSucceeded) {
             OwnDisk.attributesChanged(real.getPath());
@@ -141,7 +143,7 @@ public final class FileNames {
                 && modified(file, system.setPermission0(file, access, isGiven, isForOwner));
     }
 
-    /// As in the JDK, the longest beginning that exists is resolved, and the rest is normalized.
+    /// As in the JDK, the longest existing prefix is resolved, and the rest is normalized.
     @InPlaceOf(FileSystem.class)
     public static String canonicalize(FileSystem system, String path) throws IOException {
         var folder = folder();
@@ -172,7 +174,7 @@ public final class FileNames {
                 : system.resolve("/", file.getPath());
     }
 
-    /// In order of name, and not as the real file system has them.
+    /// Sorts the names, since the order of the real file system is nondeterministic.
     @InPlaceOf(UnixFileSystem.class)
     public static String[] list0(UnixFileSystem system, File file) {
         var names = system.list0(file);
@@ -311,7 +313,7 @@ public final class FileNames {
         return (mode & RandomAccessFile.O_DSYNC) == 0 ? null : SyncMode.DATA;
     }
 
-    /// A part of a service has files, such as its jars, and no disk.
+    /// Registers a file opened for writing. A process may have files, such as jars, but no disk.
     private static void opened(FileDescriptor file, String real, SyncMode mode) {
         OwnDisk.opened(file, real);
         var disk = OwnDisk.here();
@@ -332,7 +334,7 @@ public final class FileNames {
         }
     }
 
-    /// The same with the name that the program knows.
+    /// Replaces the real path in an exception with the path that the program used.
     private static FileNotFoundException seen(
             FileNotFoundException real, String file, String name) {
         return new FileNotFoundException(real.getMessage().replace(file, name));

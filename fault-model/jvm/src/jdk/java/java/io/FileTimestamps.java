@@ -5,7 +5,8 @@ import io.faultline.jdk.InPlaceOf;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
 
-/// Has `File.setLastModified` respect the scenario's start date, as [sun.nio.fs.FileDates] does.
+/// Makes `File.setLastModified` in a simulated program account for the scenario's start date, by
+/// delegating to `java.nio`, where [sun.nio.fs.FileDates] shifts timestamps.
 public final class FileTimestamps {
 
     private FileTimestamps() {}

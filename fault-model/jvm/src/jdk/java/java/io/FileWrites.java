@@ -6,7 +6,8 @@ import io.faultline.jdk.InPlaceOf;
 import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
 
-/// How `java.io` reads and changes files, and has them stored.
+/// Routes a simulated program's `RandomAccessFile` reads, writes and truncations, and
+/// `FileDescriptor.sync` (fsync), through its host's simulated disk.
 public final class FileWrites {
 
     private FileWrites() {}

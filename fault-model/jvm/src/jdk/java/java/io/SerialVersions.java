@@ -4,7 +4,9 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.vm.annotation.Hidden;
 
-/// Initialises a guarded class where the default `serialVersionUID` initialises an ordinary one.
+/// Preserves a side effect of Java serialization for classes that are reused across runs: computing
+/// the default `serialVersionUID` initialises the class. The JVM does that for an ordinary class;
+/// this replacement does it for a guarded one, which Faultline initialises itself.
 public final class SerialVersions {
 
     private SerialVersions() {}

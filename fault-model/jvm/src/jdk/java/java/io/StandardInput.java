@@ -5,8 +5,8 @@ import io.faultline.jdk.InPlaceOf;
 import sun.nio.ch.Devices;
 import sun.nio.ch.OwnDisk;
 
-/// What programs read by streams: of files what their disk lets them, and where their users would
-/// type, nothing.
+/// Replaces `FileInputStream` reads in simulated programs. Standard input is always at end of file;
+/// reads of other files go through the host's simulated disk and devices.
 public final class StandardInput {
 
     private static final String NAME = "/dev/stdin";

@@ -9,8 +9,9 @@ import sun.nio.ch.OwnDisk;
 
 import java.util.Arrays;
 
-/// Has programs that write to their outputs by other ways than `System.out`, such as `/dev/stdout`,
-/// write to the same place.
+/// Replaces `FileOutputStream` writes in simulated programs. Output that bypasses `System.out`,
+/// such as writes to `/dev/stdout`, goes to the process's captured output; writes to other files go
+/// through the host's simulated disk.
 public final class StandardOutputs {
 
     private static final String OUT = "/dev/stdout";
@@ -18,13 +19,12 @@ public final class StandardOutputs {
 
     private StandardOutputs() {}
 
-    /// Whether a file is one of them.
+    /// Whether a path names standard output, standard error or the Antithesis SDK's device.
     static boolean isOne(String name) {
         return name.equals(OUT) || name.equals(ERR) || name.equals(Platform.SDK_DEVICE);
     }
 
-    /// The program that writes to one of them; null if the stream is another, or the caller none
-    /// that runs in virtual time.
+    /// Returns the calling program if the stream is one of its standard outputs, otherwise null.
     private static SimulatedJvm writer(FileOutputStream stream) {
         boolean isOne =
                 stream.path == null
@@ -41,7 +41,7 @@ public final class StandardOutputs {
         }
     }
 
-    /// The machine gets a copy of what the Antithesis SDK writes, wherever that goes.
+    /// Sends the host a copy of the Antithesis SDK's output, whichever file it is written to.
     private static void copyToSdk(FileOutputStream stream, byte[] bytes, int from, int length) {
         var jvm = stream.path == null ? null : ProgramThreads.jvm();
         if (jvm != null && jvm.isSdkOutput(stream.path)) {
@@ -84,8 +84,8 @@ public final class StandardOutputs {
         copyToSdk(stream, bytes, from, length);
     }
 
-    /// The Antithesis SDK finds its device wherever it is on the class path, and the environment
-    /// that a program lists stays what the scenario gave it.
+    /// Points the Antithesis SDK to its device, without adding a variable to the environment that
+    /// the program can list.
     @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS)
     public static String getenv(String name) {
         var value = System.getenv(name);
@@ -94,7 +94,7 @@ public final class StandardOutputs {
                 : value;
     }
 
-    /// The outputs of the JVM stay open when one of its programs closes them.
+    /// Keeps the real JVM's standard outputs open when a program closes them.
     @InPlaceOf(FileDescriptor.class)
     public static void close0(FileDescriptor descriptor) throws IOException {
         if (ProgramThreads.jvm() == null

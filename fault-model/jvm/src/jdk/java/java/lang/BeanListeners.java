@@ -8,8 +8,8 @@ import jdk.internal.misc.Unsafe;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The notification listeners that programs add to the platform MXBeans, as Micrometer does for
-/// garbage collections.
+/// Tracks the notification listeners that simulated programs add to the platform MXBeans, as
+/// Micrometer does for garbage collections, and clears them when the process ends.
 ///
 /// All processes share these beans, so a listener would keep its dead process in memory, with its
 /// classes and its whole run.

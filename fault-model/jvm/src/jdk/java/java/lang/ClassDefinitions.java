@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
 
-/// Rewrites the classes that a program defines itself, through a class loader or a `Lookup`, like
-/// those of its class path.
+/// Instruments the classes that a simulated program defines at run time, through a class loader or
+/// a `Lookup`, in the same way as those on its class path.
 public final class ClassDefinitions {
 
     /// The source that the JDK gives for the class of a `Proxy`.
@@ -22,7 +22,7 @@ public final class ClassDefinitions {
 
     private ClassDefinitions() {}
 
-    /// Below `ClassLoader.defineClass` with an array.
+    /// Backs `ClassLoader.defineClass` with an array.
     @InPlaceOf(ClassLoader.class)
     public static Class<?> defineClass1(
             ClassLoader loader,
@@ -51,7 +51,7 @@ public final class ClassDefinitions {
         return GuardedDefinitions.define(loader, name, code, 0, code.length, domain, source);
     }
 
-    /// Below `ClassLoader.defineClass` with a direct buffer.
+    /// Backs `ClassLoader.defineClass` with a direct buffer.
     @Hidden
     @InPlaceOf(ClassLoader.class)
     public static Class<?> defineClass2(
@@ -70,8 +70,8 @@ public final class ClassDefinitions {
         return defineClass1(loader, name, bytes, 0, length, domain, source);
     }
 
-    /// Below `Lookup.defineClass`, and below all hidden classes. The JDK generates most of those,
-    /// and agents see none.
+    /// Backs `Lookup.defineClass` and the definition of all hidden classes. The JDK generates most
+    /// hidden classes, and agents see none.
     @Hidden
     @InPlaceOf(ClassLoader.class)
     public static Class<?> defineClass0(
@@ -140,7 +140,7 @@ public final class ClassDefinitions {
         return changes == null || bytes == null ? bytes : changes.apply(bytes.clone());
     }
 
-    /// Returns null if the caller is no program, or all processes share the loader.
+    /// Returns null outside a program, or if all processes share the loader.
     private static ClassChanges changesFor(ClassLoader loader) {
         var jvm = ProgramAgents.isOfJvm(loader) ? null : ProgramThreads.jvm();
         return jvm != null && jvm.loader() instanceof ClassChanges changes ? changes : null;

@@ -9,8 +9,11 @@ import jdk.internal.vm.annotation.Hidden;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 
-/// Initialises a [GuardedClass] wherever the JVM would initialise an ordinary class: at the guards
-/// in a program's code, and in the JDK's native methods.
+/// Run-time checks that trigger the initialisation of classes that are reused across runs.
+///
+/// The JVM initialises a class only once, so Faultline initialises each [GuardedClass] itself, once
+/// per simulated process. Instrumented code and replaced native methods call these guards wherever
+/// the JVM would initialise an ordinary class.
 ///
 /// The JDK calls this class while it boots, so it must not have a static initialiser.
 public final class ClassGuards {
@@ -92,7 +95,7 @@ public final class ClassGuards {
         return type.faultlineGuarded instanceof GuardedClass it && it.wasFinal(field);
     }
 
-    /// Below `Unsafe.ensureClassInitialized`, which reflection and method handles use.
+    /// Backs `Unsafe.ensureClassInitialized`, which reflection and method handles use.
     @Hidden
     public static void ensureInitialised(Class<?> type) {
         NativeFrames.ensureClassInitialized0(type);

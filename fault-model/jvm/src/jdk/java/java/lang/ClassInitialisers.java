@@ -30,7 +30,7 @@ public final class ClassInitialisers {
         }
     }
 
-    /// Ends it, whether it returns or throws.
+    /// Ends each static initialiser of a program, whether it returns or throws.
     @Hidden
     public static void end(Class<?> type) {
         if (type.faultlineInitialiser instanceof Gate gate) {

@@ -8,7 +8,7 @@ import jdk.internal.vm.annotation.Hidden;
 
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Schedules the threads inside a program's own class loaders.
+/// Lets simulated threads wait in virtual time for the locks of a program's custom class loaders.
 ///
 /// The JVM locks a loader that is not parallel capable before it calls `loadClass`, and would block
 /// the carrier of a second thread while the first one waits. So the JVM is told that such a

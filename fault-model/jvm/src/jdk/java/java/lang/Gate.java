@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 
-/// A one-time latch for waits that the JVM would do itself. Its owner is the thread that must open
-/// it, so that [WaitGraph] finds cycles through it. Only one thread runs at a time.
+/// A one-shot latch on which a simulated thread parks where the JVM would otherwise block it, as
+/// for class initialisation. Its owner is the thread that must open it, so that [WaitGraph] finds
+/// deadlocks through it. It needs no locking, since only one thread runs at a time.
 @SuppressWarnings("serial")
 final class Gate extends AbstractOwnableSynchronizer {
 

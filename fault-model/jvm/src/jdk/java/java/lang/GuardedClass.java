@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A class that Faultline initialises instead of the JVM, by the procedure of JVMS 5.5, and that it
-/// can return to the uninitialised state.
+/// The initialisation state of an application class that is reused by successive simulated
+/// processes. Faultline initialises the class instead of the JVM, by the procedure of JVMS 5.5, and
+/// resets it to the uninitialised state between processes.
 ///
 /// Where the JVM would block a thread or report an earlier failure, the run is invalidated instead,
 /// and repeated with ordinary classes.

@@ -10,8 +10,9 @@ import java.net.URI;
 import java.security.ProtectionDomain;
 import java.util.stream.Stream;
 
-/// Defines the classes of a process with a [ReusedLoader], and hides what earlier processes have
-/// defined there. For other processes, each method does what the JDK does.
+/// Replaces class definition and lookup for a simulated process whose class loader is reused from
+/// an earlier one (see [ReusedLoader]), and hides the classes that earlier processes defined. For
+/// other processes, each method behaves like the JDK's.
 public final class GuardedDefinitions {
 
     /// `MethodHandleNatives.Constants.HIDDEN_CLASS` and `STRONG_LOADER_LINK`.
@@ -21,7 +22,7 @@ public final class GuardedDefinitions {
 
     private GuardedDefinitions() {}
 
-    /// Below `ClassLoader.defineClass`.
+    /// Backs `ClassLoader.defineClass`.
     @Hidden
     static Class<?> define(
             ClassLoader loader,
@@ -48,7 +49,7 @@ public final class GuardedDefinitions {
         return type;
     }
 
-    /// Below `Lookup.defineClass` and `Lookup.defineHiddenClass`.
+    /// Backs `Lookup.defineClass` and `Lookup.defineHiddenClass`.
     @Hidden
     static Class<?> define(
             ClassLoader loader,
@@ -113,7 +114,7 @@ public final class GuardedDefinitions {
         return lock != null && Thread.holdsLock(lock);
     }
 
-    /// The same applies to packages.
+    /// Likewise, a package may be defined only because an earlier process needed it.
     @Hidden
     @InPlaceOf(ClassLoader.class)
     public static Package getDefinedPackage(ClassLoader loader, String name) {

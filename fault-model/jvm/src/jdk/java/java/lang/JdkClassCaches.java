@@ -10,8 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// The caches of the JDK that all processes share and that are keyed by class. Their entries hold
-/// reflective objects, and with them the annotations and enum constants of one process.
+/// Evicts a reused loader's classes from the JDK's JVM-wide caches (JMX, RMI, `java.beans`) between
+/// simulated processes. The entries hold reflective objects, and with them the annotations and enum
+/// constants of the previous process.
 final class JdkClassCaches {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();

@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Threads of programs that are over.
+/// Frees the memory that the leftover threads of a terminated simulated process retain.
 ///
-/// The JVM keeps hold of a thread that waits in `Object.wait` or for a monitor until it has gone
-/// on, and so of all that its program knows.
+/// The JVM keeps a strong reference to a thread that waits in `Object.wait` or for a monitor, and
+/// so to everything that its program can reach.
 public final class LeftThreads {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
     private LeftThreads() {}
 
-    /// Has those go on once more that wait in `Object.wait`, to the end of that method, where they
-    /// stay.
+    /// Interrupts the threads in `Object.wait`, which then park permanently at the end of that
+    /// method, where the JVM no longer references them.
     ///
-    /// @return whether the JVM has let go of all
+    /// @return whether no thread remains blocked on a monitor
     public static boolean release(Thread... threads) {
         for (var thread : threads) {
             var left = (VirtualThread) thread;
@@ -52,8 +52,8 @@ public final class LeftThreads {
         return wasInterrupted;
     }
 
-    /// Has those that wait for a monitor, which nobody ever gives them, know nothing any more. The
-    /// classes stay that they are of.
+    /// Clears the references held by threads that are permanently blocked on a monitor, and the
+    /// static fields of their loaders' classes. The classes themselves stay loaded.
     public static void empty(Thread... threads) {
         for (var thread : threads) {
             if (isBlocked(thread)) {
@@ -63,7 +63,7 @@ public final class LeftThreads {
         }
     }
 
-    /// Empties all threads of a program, and the static fields of the classes that they use.
+    /// Clears all threads of a program, and the static fields of the classes that they use.
     public static void destroy(List<Thread> threads, ClassLoader loader) {
         var loaders = new ArrayList<>(List.of(loader));
         for (var thread : threads) {
@@ -100,7 +100,9 @@ public final class LeftThreads {
         }
     }
 
-    /// @param object whose fields are emptied that the class declares; null for static ones
+    /// Sets the reference fields that a class declares to null.
+    ///
+    /// @param object the instance to clear; null to clear the static fields
     private static void empty(Class<?> type, Object object) {
         if (object == null && UNSAFE.shouldBeInitialized(type)) {
             return;

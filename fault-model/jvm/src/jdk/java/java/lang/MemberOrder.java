@@ -9,7 +9,7 @@ import java.lang.reflect.SynchronizedMethods;
 import java.util.Arrays;
 import java.util.Comparator;
 
-/// Has reflection list methods and constructors by name and signature.
+/// Makes reflection deterministic by sorting methods and constructors by name and signature.
 ///
 /// HotSpot lists them by the addresses of their names, which differ from one JVM to the next, and
 /// frameworks create beans and serialise properties in that order. The JVM needs this class before

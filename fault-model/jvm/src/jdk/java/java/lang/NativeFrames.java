@@ -4,7 +4,8 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.vm.annotation.Hidden;
 
-/// Keeps stack traces the same when a [GuardedClass] is initialised.
+/// Imitates native stack frames, so that stack traces look the same whether the JVM or Faultline
+/// initialises a class (see [GuardedClass]).
 ///
 /// The JVM would call the initialiser from a native method. Here a method of the same name calls
 /// it, and its frame is shown as that native method. All other frames in between are hidden.

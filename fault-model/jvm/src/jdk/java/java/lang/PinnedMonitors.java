@@ -75,7 +75,7 @@ public final class PinnedMonitors {
         return thread;
     }
 
-    /// Below `Object.wait`.
+    /// Backs `Object.wait`.
     @Hidden
     @InPlaceOf(value = Object.class, in = "java.lang.Object")
     public static void wait0(Object operand, long millis) throws InterruptedException {

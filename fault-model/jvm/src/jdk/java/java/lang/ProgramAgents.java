@@ -20,8 +20,8 @@ import java.security.ProtectionDomain;
 import java.util.Collections;
 import java.util.Enumeration;
 
-/// Lets the [Agents] of a process take part in its class loading. Without agents, each method does
-/// what the JDK does, and stays out of stack traces.
+/// Hooks the Java agents of a simulated process ([Agents]) into its class loading. Without agents,
+/// each method behaves like the JDK's, and stays out of stack traces.
 public final class ProgramAgents implements Agents.Internals {
 
     private static final int OBJECT_HEADER = 12;
@@ -51,7 +51,7 @@ public final class ProgramAgents implements Agents.Internals {
         return loader == null || loader instanceof BuiltinClassLoader;
     }
 
-    /// Where the JVM asks a loader for a class, or a loader asks its parent.
+    /// Called when the JVM asks a loader for a class, or a loader asks its parent.
     @Hidden
     static Class<?> loadClass(ClassLoader loader, String name, boolean resolve) throws Throwable {
         var agents = loader == ClassLoaders.appClassLoader() ? null : here();

@@ -8,7 +8,10 @@ import java.lang.invoke.MemberResolution;
 import java.lang.ref.ProgramPhantomReference;
 import java.lang.ref.ProgramWeakReference;
 
-/// What is said of classes.
+/// Replaces the `Class` queries that would be nondeterministic or would reveal the simulation.
+///
+/// Hash codes of classes and names of hidden classes are the same in every run, and substitutes
+/// such as [ProgramThread] appear to programs as the JDK classes that they replace.
 public final class ProgramClasses {
 
     private static final int OWN = 1;
@@ -16,8 +19,8 @@ public final class ProgramClasses {
 
     private ProgramClasses() {}
 
-    /// Whether its objects have the hash code of `Object`. Asked so often that the class keeps the
-    /// answer.
+    /// Whether a class inherits `Object.hashCode`. This is hot, so the result is cached in the
+    /// class.
     public static boolean inheritsHashCode(Class<?> type) {
         if (type.faultlineHashCode == 0) {
             type.faultlineHashCode = hasHashCode(type) ? OWN : INHERITED;
@@ -25,11 +28,11 @@ public final class ProgramClasses {
         return type.faultlineHashCode == INHERITED;
     }
 
-    /// That of its name: a class of the JDK has the same in each run and JVM.
+    /// Hashes a class by its name, so that the code is the same in every run and JVM.
     public static int hashCode(Class<?> type) {
         if (type.faultlineCode == 0) {
             var name = type.getName();
-            // String.hashCode comes too early here: the JDK asks for this while it starts.
+            // String.hashCode is not usable yet when the JDK calls this during boot.
             int code = 1;
             for (int i = 0; i < name.length() && name.charAt(i) != '/'; i++) {
                 code = 31 * code + name.charAt(i);
@@ -44,8 +47,8 @@ public final class ProgramClasses {
                 && MemberResolution.declarerOfVirtual(type, "hashCode", "()I") != Object.class;
     }
 
-    /// The JDK keeps handles of methods until the JVM ends if their class is of this loader, or of
-    /// one above it. Those of programs are not to be kept.
+    /// The JDK caches method handles permanently if their class belongs to the system loader or its
+    /// ancestors. Returning the real system loader keeps programs' classes out of that cache.
     @InPlaceOf(value = ClassLoader.class, in = "java.lang.invoke.MethodHandles$Lookup")
     public static ClassLoader getSystemClassLoader() {
         return ClassLoaders.appClassLoader();
@@ -90,7 +93,7 @@ public final class ProgramClasses {
                 : type;
     }
 
-    /// The JVM puts the address of such a class behind the name, which differs in every run.
+    /// Replaces the address in a hidden class's name, which differs in every run, with a counter.
     @InPlaceOf(Class.class)
     public static String initClassName(Class<?> type) {
         var name = type.initClassName();

@@ -2,8 +2,8 @@ package java.lang;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// The JVM's counters, as the platform MXBeans show them to a process. The real ones include other
-/// processes and earlier runs.
+/// Gives a simulated process deterministic thread, class and compiler counters in the platform
+/// MXBeans. The real counters include other processes and earlier runs.
 public final class ProgramCounters {
 
     private static final String JVM = "sun.management.VMManagement";

@@ -12,8 +12,9 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/// Links a program to the simulated C library. The calls are replaced inside the JDK, because some
-/// libraries, such as Netty 4.2, reach the `Linker` through method handles.
+/// Redirects a program's foreign function calls (`java.lang.foreign`) to the simulated C library.
+/// The calls are replaced inside the JDK, because some libraries, such as Netty 4.2, reach the
+/// `Linker` through method handles.
 public final class ProgramDowncalls {
 
     private ProgramDowncalls() {}

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Reports the uncaught exceptions and the failed assertions of a program to its machine.
+/// Reports a simulated program's uncaught exceptions and failed assertions to the simulator, with
+/// stack traces trimmed to be deterministic.
 public final class ProgramFailures {
 
     private static final int MOST_FRAMES = 64;
@@ -19,7 +20,7 @@ public final class ProgramFailures {
     /// A frame that a stack overflow has this often is part of the recursion.
     private static final int RECURSIVE = 8;
 
-    /// What each thread has reported last: handlers pass an exception on to other handlers.
+    /// The last exception reported by each thread, since handlers pass one on to other handlers.
     private final Map<Long, Throwable> reported = new HashMap<>();
 
     /// Called when a thread dies, and by pools and libraries whose threads outlive a failed task.

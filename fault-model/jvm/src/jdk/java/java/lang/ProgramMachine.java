@@ -2,15 +2,15 @@ package java.lang;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// What the operating system says of a program's machine. Programs take the sizes of their caches
-/// and pools from it, so none of it may be 0.
+/// Reports fixed memory sizes and descriptor limits to simulated programs through the operating
+/// system MXBean. Programs size their caches and pools from these values, so none may be 0.
 public final class ProgramMachine {
 
     private static final String BEAN = "com.sun.management.internal.OperatingSystemImpl";
 
     private ProgramMachine() {}
 
-    /// Four times the largest heap, as the JVM has it by default.
+    /// Four times the maximum heap, matching the JVM's default ratio.
     @InPlaceOf(type = BEAN, forPrograms = true)
     public static long getTotalMemorySize0(Object system) {
         return 4 * ProgramRuntime.maxMemory(null);

@@ -15,8 +15,9 @@ import java.util.concurrent.locks.LockOwners;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/// The threads that the JVM lists, to a program: its own, as far as they look like those of the
-/// operating system.
+/// Implements thread listing, thread dumps and deadlock detection (`ThreadMXBean`) for a simulated
+/// process. A process sees only its own threads, and of those only the ones that it created as
+/// platform threads.
 public final class ProgramManagement {
 
     private static final String BEAN = "sun.management.ThreadImpl";
@@ -27,8 +28,8 @@ public final class ProgramManagement {
 
     private ProgramManagement() {}
 
-    /// Lets go of the one bean that the JDK gives to the servers of beans of all programs, and that
-    /// knows the last of these.
+    /// Clears the Flight Recorder MXBean, which the JDK shares among the MBean servers of all
+    /// programs and which retains the last of those servers.
     public static void forget() {
         var module = ModuleLayer.boot().findModule(RECORDING).orElse(null);
         var type =
@@ -86,13 +87,13 @@ public final class ProgramManagement {
                 depth < 0 ? trace : Arrays.copyOf(trace, Math.min(depth, trace.length)));
     }
 
-    /// What `jcmd` can ask the JVM is about the real machine, and takes long to list.
+    /// Lists no `jcmd` commands: they describe the real JVM, and are slow to enumerate.
     @InPlaceOf(type = "com.sun.management.internal.DiagnosticCommandImpl", forPrograms = true)
     public static String[] getDiagnosticCommands(Object commands) {
         return new String[0];
     }
 
-    /// As JVMTI numbers them.
+    /// Converts a thread state to its JVMTI code.
     private static int status(Thread.State state) {
         return switch (state) {
             case NEW -> 0;

@@ -3,8 +3,8 @@ package java.lang;
 import io.faultline.jdk.HashCodes;
 import io.faultline.jdk.InPlaceOf;
 
-/// Applies `--add-opens` and `--add-exports` to the unnamed modules of one process. The JVM's own
-/// `ALL-UNNAMED` would include the other processes and later runs.
+/// Applies `--add-opens` and `--add-exports` to the unnamed modules of one simulated process. The
+/// JVM's own `ALL-UNNAMED` would include the other processes and later runs.
 public final class ProgramModules {
 
     private ProgramModules() {}

@@ -7,7 +7,8 @@ import io.faultline.jdk.Launch;
 import java.lang.reflect.Opened;
 import java.util.Map;
 
-/// What a program is told about itself as a process.
+/// Answers a simulated program's queries about its own process, from `ProcessHandle` and the
+/// runtime and memory MXBeans: pid, uptime, environment, JVM arguments and memory usage.
 public final class ProgramProcess {
 
     private static final String POOL = "sun.management.MemoryPoolImpl";
@@ -16,7 +17,7 @@ public final class ProgramProcess {
 
     private ProgramProcess() {}
 
-    /// How the calling process was launched; null outside of programs, and in an adapter.
+    /// The launch settings of the calling process; null outside programs, and in an adapter.
     public static Launch launch() {
         var jvm = ProgramThreads.jvm();
         return jvm != null && jvm.loader() instanceof ClassChanges loader ? loader.launch() : null;
@@ -33,7 +34,7 @@ public final class ProgramProcess {
         return new ProcessHandleImpl(ProgramThreads.jvm().pid(), 0);
     }
 
-    /// What a `ProcessBuilder` starts from: a copy of the program's variables, not the JVM's.
+    /// The initial environment of a `ProcessBuilder`: a copy of the program's, not the real JVM's.
     @InPlaceOf(value = ProcessEnvironment.class, forPrograms = true)
     public static Map<String, String> environment() {
         var copy = ProcessEnvironment.emptyEnvironment(0);
@@ -41,9 +42,9 @@ public final class ProgramProcess {
         return copy;
     }
 
-    // No other processes are on its machine, and nothing is known of it but its number.
+    // A program sees no other process on its host, and only the pid of its own.
 
-    /// @return when it has started, which is not known; less than 0 if it is not there
+    /// @return 0 (start time unknown) for the program's own pid; -1 for any other
     @InPlaceOf(value = ProcessHandleImpl.class, forPrograms = true)
     public static long isAlive0(long pid) {
         return pid == ProgramThreads.jvm().pid() ? 0 : -1;
@@ -62,7 +63,7 @@ public final class ProgramProcess {
     @InPlaceOf(value = ProcessHandleImpl.Info.class, forPrograms = true)
     public static void info0(ProcessHandleImpl.Info info, long pid) {}
 
-    /// In the name of the JVM, too.
+    /// The pid also appears in the name that the runtime MXBean reports.
     @InPlaceOf(type = "sun.management.VMManagementImpl", forPrograms = true)
     public static int getProcessId(Object management) {
         return (int) ProgramThreads.jvm().pid();
@@ -79,7 +80,7 @@ public final class ProgramProcess {
         return (jvm.epochNanos() - jvm.age()) / MILLISECOND;
     }
 
-    /// The program's own. Those of the real JVM are about paths and memory of its machine.
+    /// Returns the program's JVM arguments. The real ones have machine-specific paths and sizes.
     @InPlaceOf(type = "sun.management.VMManagementImpl", forPrograms = true)
     public static String[] getVmArguments0(Object management) {
         var launch = launch();

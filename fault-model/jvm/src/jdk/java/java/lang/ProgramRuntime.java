@@ -8,17 +8,18 @@ import jdk.internal.loader.NativeLibraries;
 import java.io.FileNames;
 import java.util.concurrent.locks.LockSupport;
 
-/// What `Runtime` and the operating system say to a program, and how it ends.
+/// Replaces `Runtime` for simulated programs: fixed processor and memory figures, `exit` and `halt`
+/// that end only the simulated process, shutdown hooks, and the loading of JNI libraries.
 public final class ProgramRuntime {
 
-    /// Not how many there are, or the same program would do something else on another machine.
+    /// Fixed, so that a program behaves the same on every real machine.
     private static final int PROCESSORS = 4;
 
     private static final long MEGABYTE = 1 << 20;
 
     private ProgramRuntime() {}
 
-    /// Not for programs alone: classes of the JDK keep it from when they are initialised.
+    /// Applies to the whole JVM, because JDK classes cache the value when they are initialised.
     @InPlaceOf(Runtime.class)
     public static int availableProcessors(Runtime runtime) {
         return PROCESSORS;
@@ -39,7 +40,7 @@ public final class ProgramRuntime {
         return ProgramThreads.jvm() == null ? runtime.freeMemory() : 256 * MEGABYTE;
     }
 
-    /// Below `System.exit`.
+    /// Backs `System.exit`.
     @InPlaceOf(Runtime.class)
     public static void exit(Runtime runtime, int status) {
         var jvm = ProgramThreads.jvm();
@@ -62,21 +63,21 @@ public final class ProgramRuntime {
         }
     }
 
-    /// The thread that ends a program never goes on.
+    /// Parks permanently: the thread that ends a program never returns.
     private static void waitForEnd() {
         while (true) {
             LockSupport.park();
         }
     }
 
-    /// Does what a program has asked for at its end.
+    /// Runs the program's shutdown hooks and deletes its delete-on-exit files.
     public static void runHooks() {
         ApplicationShutdownHooks.runHooks();
         FileNames.deleteOnExit();
     }
 
-    /// A class of the JDK that a program initialises may ask for something at the end of the JVM:
-    /// that is a thread of the program, which would be held until then.
+    /// Ignores hooks that a JDK initialiser adds on a program's thread. Such a hook would retain
+    /// the program until the real JVM exits.
     @InPlaceOf(Runtime.class)
     public static void addShutdownHook(Runtime runtime, Thread hook) {
         if (ProgramThreads.jvm() == ProgramThreads.anyJvm()) {

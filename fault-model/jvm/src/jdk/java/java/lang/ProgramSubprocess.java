@@ -16,8 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// A subprocess of a program. It has exited by the time that `ProcessBuilder.start` returns, and
-/// does not read its standard input.
+/// A mock subprocess of a simulated program, with predefined output and exit code. It has exited by
+/// the time that `ProcessBuilder.start` returns, and does not read its standard input.
 public final class ProgramSubprocess extends Process {
 
     private static final String ENOENT = "Exec failed, error: 2 (No such file or directory) ";
@@ -46,7 +46,7 @@ public final class ProgramSubprocess extends Process {
         pid = jvm.pid() + 1 + jvm.nextHidden("subprocess") % PIDS;
     }
 
-    /// Below `ProcessBuilder.start` and `Runtime.exec`.
+    /// Backs `ProcessBuilder.start` and `Runtime.exec`.
     @InPlaceOf(value = ProcessBuilder.class, forPrograms = true)
     public static Process start(ProcessBuilder builder, Redirect[] redirects) throws IOException {
         var launch = ProgramProcess.launch();

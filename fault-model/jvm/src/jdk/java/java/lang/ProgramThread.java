@@ -7,11 +7,11 @@ import io.faultline.jdk.SimulatedJvm;
 import jdk.internal.vm.Continuation;
 import jdk.internal.vm.ThreadContainer;
 
-/// What `new Thread(…)` and `extends Thread` become: a virtual thread that looks like one of the
-/// operating system.
+/// The replacement for `new Thread(…)` and `extends Thread`: a virtual thread that looks like a
+/// platform thread, so that the simulator can schedule it.
 ///
-/// It belongs to the program of the thread that makes it. Made by none of a program, it runs on the
-/// [threads of the JVM][Carriers], and keeps that alive unless it is a daemon.
+/// It belongs to the simulated program of the thread that creates it. Outside a program, it runs on
+/// [ordinary carriers][Carriers], and keeps the JVM alive unless it is a daemon.
 @InPlaceOf(
         value = Thread.class,
         except = {
@@ -64,13 +64,13 @@ public class ProgramThread extends VirtualThread {
         this(null, new Body(), group, task, name, inherits ? 0 : NO_INHERIT_THREAD_LOCALS);
     }
 
-    /// As the builders of threads do.
+    /// The constructor that `Thread.Builder` uses.
     public ProgramThread(
             ThreadGroup group, String name, int characteristics, Runnable task, long stackSize) {
         this(null, new Body(), group, task, checked(name), characteristics);
     }
 
-    /// The first thread of a program.
+    /// Creates a thread on behalf of the simulator, such as a program's main thread.
     public ProgramThread(SimulatedJvm jvm, Runnable task, String name) {
         this(jvm, new Body(), jvm.group(), task, name, NO_INHERIT_THREAD_LOCALS);
         tid = jvm.nextThread();
@@ -109,7 +109,7 @@ public class ProgramThread extends VirtualThread {
         @Override
         public void run() {
             if (!(thread.scheduler instanceof SimulatedJvm)) {
-                // It would not hear that it may have a monitor, if it gave its carrier away.
+                // Unmounted, it would never be woken for a monitor: the JDK's unblocker is off.
                 Continuation.pin();
             }
             try {

@@ -4,8 +4,9 @@ import io.faultline.jdk.AddedTo;
 import io.faultline.jdk.Debugging;
 import io.faultline.jdk.SimulatedJvm;
 
-/// Gives a thread two names while a debugger is used. The debugger reads the field `Thread.name`,
-/// which then starts with the host. The program calls `getName`, and gets the name that it set.
+/// Shows a debugger which simulated host each thread belongs to. The debugger reads the field
+/// `Thread.name`, which is prefixed with the host; the program calls `getName`, and gets the name
+/// that it set.
 public final class ProgramThreadNames {
 
     private ProgramThreadNames() {}

@@ -19,22 +19,26 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// What threads are to the JDK and to programs, as far as only this package can say it.
+/// Connects the JDK's virtual thread internals to the simulator. It finds the simulated process of
+/// the calling thread, switches from a program's thread to the simulator's, and replaces parking,
+/// thread ids and monitor wake-ups with deterministic versions.
+///
+/// It is in `java.lang` because it needs package-private members of `VirtualThread`.
 public final class ProgramThreads {
 
-    /// One runs at a time.
+    /// The program thread that was mounted last. Only one runs at a time.
     private static volatile VirtualThread running;
 
-    /// The threads that initialise classes of the JDK; null if there are none.
+    /// The threads that are running JDK static initialisers; null if there are none.
     private static List<VirtualThread> initialising;
 
-    /// What each entry of [#initialising] gets back afterwards.
+    /// The state to restore for each entry of [#initialising].
     private static List<SavedThreadState> saved;
 
     private ProgramThreads() {}
 
-    /// The program of the calling thread; null if it belongs to none that runs in virtual time, or
-    /// [initialises][Initialising] a class of the JDK.
+    /// Returns the simulated process of the calling thread; null if it has none, or while it
+    /// [initialises][Initialising] a JDK class.
     public static SimulatedJvm jvm() {
         return Thread.currentThread() instanceof VirtualThread thread && !isInitialising(thread)
                 ? jvm(thread)
@@ -46,7 +50,7 @@ public final class ProgramThreads {
         return jvm() != null;
     }
 
-    /// The same, also where a class of the JDK is initialised.
+    /// Like [#jvm()], but also returns the process during a JDK static initialiser.
     public static SimulatedJvm anyJvm() {
         return Thread.currentThread() instanceof VirtualThread thread ? jvm(thread) : null;
     }
@@ -56,7 +60,7 @@ public final class ProgramThreads {
         return threads != null && threads.contains(thread);
     }
 
-    /// The calling thread begins to initialise a class of the JDK.
+    /// Records that the calling thread enters a JDK static initialiser.
     @SuppressWarnings("PMD.NonThreadSafeSingleton") // One thread runs at a time.
     public static void initialise() {
         if (Thread.currentThread() instanceof VirtualThread thread && jvm(thread) != null) {
@@ -69,7 +73,7 @@ public final class ProgramThreads {
         }
     }
 
-    /// It has done so.
+    /// Records that the calling thread leaves a JDK static initialiser.
     public static void initialised() {
         if (Thread.currentThread() instanceof VirtualThread thread && jvm(thread) != null) {
             int innermost = initialising.lastIndexOf(thread);
@@ -85,12 +89,12 @@ public final class ProgramThreads {
         return thread.scheduler instanceof SimulatedJvm jvm ? jvm : null;
     }
 
-    /// Has something done by the thread that runs the simulation, in the place of that of the
-    /// program: the simulation knows its own thread only.
+    /// Runs a task with the carrier as the current thread, because the simulator accepts calls only
+    /// from its own thread.
     ///
-    /// It has the number of the program's thread meanwhile, by which the JVM tells who owns a
-    /// monitor. Where more than eight are held, the JVM notes the owner of the oldest, which may be
-    /// one that the program has.
+    /// Meanwhile the carrier borrows the id of the program's thread, by which the JVM identifies
+    /// monitor owners. When more than eight monitors are held, the JVM records the owner of the
+    /// oldest, which may be one that the program holds.
     @ChangesCurrentThread
     public static <T> T outside(Supplier<T> task) {
         if (!(Thread.currentThread() instanceof VirtualThread thread)) {
@@ -143,17 +147,17 @@ public final class ProgramThreads {
         thread.carrierThread.setCurrentThread(thread);
     }
 
-    /// Below all virtual threads that belong to no program.
+    /// Creates the scheduler for all virtual threads outside programs.
     @InPlaceOf(VirtualThread.class)
     public static ForkJoinPool createDefaultScheduler() {
         return new Carriers();
     }
 
-    /// The thread of the JDK that [Waiting] makes unnecessary is not started.
+    /// Skips starting the JDK's unblocker thread, which [Waiting] replaces.
     @InPlaceOf(value = Thread.class, member = "start", in = "java.lang.VirtualThread")
     public static void startNot(Thread unblocker) {}
 
-    /// After a thread has paused.
+    /// Called after a thread has unmounted.
     @InPlaceOf(VirtualThread.class)
     public static void afterYield(VirtualThread thread) {
         var jvm = jvm(thread);
@@ -166,12 +170,12 @@ public final class ProgramThreads {
         }
     }
 
-    /// Lets go of the thread that ran last, and so of its run, which is over.
+    /// Drops the reference to the last running thread, which would retain its finished run.
     public static void forget() {
         running = null;
     }
 
-    /// Where a virtual thread begins to run, or goes on.
+    /// Called when a virtual thread starts or resumes.
     @InPlaceOf(VirtualThread.class)
     @ChangesCurrentThread
     public static void mount(VirtualThread thread) {
@@ -181,10 +185,10 @@ public final class ProgramThreads {
         thread.mount();
     }
 
-    /// Why the thread that runs now does not come to an end, for people.
+    /// Returns a human-readable explanation of why the running thread is stuck.
     ///
-    /// @param looks how often it was asked whether it does
-    /// @return null if that is not sure yet
+    /// @param looks how many times the watchdog has found the same step still running
+    /// @return null if it is too early to tell
     public static String obstacle(int looks) {
         var thread = running;
         var state = thread.threadState();
@@ -216,7 +220,7 @@ public final class ProgramThreads {
                         + "; use that class once before starting other threads";
     }
 
-    /// A virtual thread waits that cannot leave the thread that carries it.
+    /// Parks a pinned virtual thread.
     @InPlaceOf(value = Unsafe.class, member = "park", in = "java.lang.VirtualThread")
     public static void parkCarrier(Unsafe unsafe, boolean isAbsolute, long nanos) {
         var jvm = jvm();
@@ -227,7 +231,7 @@ public final class ProgramThreads {
         }
     }
 
-    /// Such a thread may go on.
+    /// Unparks a pinned virtual thread.
     @InPlaceOf(value = Unsafe.class, member = "unpark", in = "java.lang.VirtualThread")
     public static void unparkCarrier(Unsafe unsafe, Object carrier) {
         if (!SimulatedJvm.leave((Thread) carrier)) {
@@ -235,7 +239,7 @@ public final class ProgramThreads {
         }
     }
 
-    /// An interrupted thread says so as one of the operating system does.
+    /// Gives an interrupted sleep the exception message that a platform thread would get.
     @InPlaceOf(VirtualThread.class)
     public static void sleepNanos(VirtualThread thread, long nanos) throws InterruptedException {
         try {
@@ -252,8 +256,8 @@ public final class ProgramThreads {
         return thread instanceof BaseVirtualThread && thread.holder == null;
     }
 
-    /// A thread of the operating system begins. What it did would be no part of the run, so only
-    /// those of the JDK may that have to do with no program.
+    /// Starts an OS thread. It would run outside the simulation, so a program may start only the
+    /// JDK's system threads, which touch no program state.
     @InPlaceOf(Thread.class)
     public static void start0(Thread thread) {
         if (!(thread instanceof InnocuousThread)) {
@@ -262,7 +266,7 @@ public final class ProgramThreads {
         thread.start0();
     }
 
-    /// The thread of a [Cleaner][java.lang.ref.Cleaner] belongs to the program that has it.
+    /// The thread of a [Cleaner][java.lang.ref.Cleaner] belongs to the program that created it.
     @InPlaceOf(value = InnocuousThread.class, in = "jdk.internal.ref.CleanerImpl")
     public static Thread newThread(String name, Runnable task, int priority) {
         return jvm() == null
@@ -292,27 +296,27 @@ public final class ProgramThreads {
         return jvm == null ? Thread.ThreadIdentifiers.next() : jvm.nextThread();
     }
 
-    /// So are the names of threads that were given none.
+    /// Default thread names are numbered in each program.
     @InPlaceOf(Thread.class)
     public static String genThreadName() {
         var jvm = jvm();
         return jvm == null ? Thread.genThreadName() : jvm.nextThreadName();
     }
 
-    /// The upper half tells programs apart. The method itself is replaced, since calls name it by
-    /// any subclass.
+    /// Drops the upper half of the id, which distinguishes programs. The method itself is replaced,
+    /// since call sites may name any subclass.
     @AddedTo(Thread.class)
     public static long threadId(Thread thread) {
         return (int) thread.tid;
     }
 
-    /// `java.util.concurrent` knows its workers by the threads that carry them.
+    /// Returns the virtual thread, since `java.util.concurrent` identifies workers by this call.
     @InPlaceOf(value = JavaLangAccess.class, in = "java.util.concurrent.")
     public static Thread currentCarrierThread(JavaLangAccess access) {
         return Thread.currentThread();
     }
 
-    /// Some of the JDK waits without [LockSupport].
+    /// Handles the JDK code that parks without [LockSupport].
     @InPlaceOf(value = Unsafe.class, in = "java.util.concurrent.")
     public static void park(Unsafe unsafe, boolean isAbsolute, long time) {
         if (!(Thread.currentThread() instanceof VirtualThread)) {
@@ -335,12 +339,12 @@ public final class ProgramThreads {
         }
     }
 
-    /// Threads of a program that wait for a monitor.
+    /// The threads of one program that wait for a monitor, and their deterministic wake-up.
     ///
-    /// The JVM puts a virtual thread that may try again on a list, which a thread of the JDK takes
-    /// from it whenever that is not empty. That would come at any time, so that thread is never
-    /// started, and the list is taken here after each step of a program. To take an empty list
-    /// blocks, so it is looked first whether one of the threads that wait is on it.
+    /// The JVM puts a virtual thread that may retry on a list, which the JDK's unblocker thread
+    /// drains at arbitrary times. That thread is never started; the list is drained here after each
+    /// step of a program. Taking an empty list blocks, so this class first checks whether one of
+    /// the waiting threads is on it.
     public static final class Waiting {
 
         private final List<VirtualThread> threads = new ArrayList<>();
@@ -368,7 +372,7 @@ public final class ProgramThreads {
             return false;
         }
 
-        /// Has those go on that may.
+        /// Unblocks the threads whose monitors have been released.
         public void handOver() {
             boolean isAnyFree = false;
             for (int i = threads.size(); --i >= 0; ) {

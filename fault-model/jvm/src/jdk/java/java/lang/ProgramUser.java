@@ -4,12 +4,13 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.misc.Unsafe;
 
-/// The user that runs a program, as `UnixLoginModule` sees it. Hadoop logs in that way.
+/// Reports a fixed Unix user to simulated programs through `UnixLoginModule`, which Hadoop uses to
+/// log in.
 public final class ProgramUser {
 
     private static final String UNIX_SYSTEM = "com.sun.security.auth.module.UnixSystem";
 
-    /// What the built-in `id` prints, too.
+    /// The uid and gid, matching the output of the built-in `id` command.
     private static final long ID = 1000;
 
     private ProgramUser() {}

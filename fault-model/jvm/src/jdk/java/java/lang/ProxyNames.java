@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The names of the proxy classes in a [ReusedLoader].
+/// Keeps the names of dynamic proxy classes deterministic in a class loader that is reused across
+/// simulated processes (see [ReusedLoader]).
 ///
 /// The JDK numbers proxy classes in the order of their creation, which depends on the seed. A
 /// loader therefore defines one class for each list of interfaces, under an *internal* name, and

@@ -7,8 +7,9 @@ import java.lang.invoke.MutableCallSite;
 import java.lang.runtime.SwitchBootstraps;
 import java.util.function.Supplier;
 
-/// The bootstrap methods of a `switch` over enum constants in a guarded class. The JDK's call site
-/// keeps the constants, so it is replaced for each process.
+/// The `invokedynamic` bootstrap methods for a `switch` over enum constants in a class that is
+/// reused across simulated processes. The JDK's call site caches the constants, which each process
+/// creates again, so the site is relinked for each process.
 public final class RelinkedSwitch {
 
     private final Supplier<CallSite> bootstrap;

@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The [guarded classes][GuardedClass] of a loader that one process after the other uses.
+/// The state of a class loader that successive simulated processes reuse, to avoid loading and
+/// compiling the same classes in every run. It tracks the loader's [guarded classes][GuardedClass],
+/// and resets them and the JDK's caches between processes.
 public final class ReusedLoader {
 
     /// Generated classes accumulate if each process gives them new names.
@@ -50,7 +52,7 @@ public final class ReusedLoader {
         return (ReusedLoader) loader.faultlineReuse;
     }
 
-    /// That of the calling process, or null.
+    /// Returns the reused loader of the calling process, or null.
     static ReusedLoader here() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : of(jvm.loader());
@@ -158,7 +160,7 @@ public final class ReusedLoader {
         return false;
     }
 
-    /// Removes all that a dead process has left in its loader.
+    /// Removes all state that a dead process has left in its loader.
     ///
     /// @param threads the threads that the process had
     /// @return whether another process can use the loader

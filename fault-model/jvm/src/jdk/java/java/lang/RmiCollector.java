@@ -4,7 +4,8 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.misc.InnocuousThread;
 
-/// Runs RMI's daemon for periodic garbage collections as a thread of the program.
+/// Runs RMI's daemon for periodic garbage collections as a thread of the simulated program, and
+/// keeps it from requesting real collections.
 public final class RmiCollector {
 
     private static final String DAEMON = "sun.rmi.transport.GC";

@@ -2,7 +2,7 @@ package java.lang;
 
 import jdk.internal.loader.ClassLoaders;
 
-/// Separates a program's thread from a JDK initialiser that runs on it.
+/// Saves and restores the state of a simulated thread while a JDK static initialiser runs on it.
 ///
 /// The initialiser runs once per JVM. It must neither advance nor seed the thread's
 /// `ThreadLocalRandom`, and must not find the program's services through the context class loader.

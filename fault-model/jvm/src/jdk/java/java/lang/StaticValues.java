@@ -6,7 +6,8 @@ import jdk.internal.misc.Unsafe;
 
 import java.util.List;
 
-/// A copy of the static fields of a class.
+/// A snapshot of the static fields of a class, taken before initialisation. Restoring it resets a
+/// reused class for the next simulated process.
 final class StaticValues {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();

@@ -5,11 +5,13 @@ import java.lang.foreign.MemorySegment;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Decides what each import of a JNI library refers to. A function is simulated, or is known only
-/// to compute and runs for real; any other ends the run when it is called.
+/// Decides how each function that a JNI library imports is bound in a simulated process. System
+/// calls go to the simulated [Libc], pure computations such as `memcpy` run for real, and any other
+/// function aborts the run when it is called.
 final class Imports {
 
-    /// Names as [Libc#name] returns them. The only streams are standard output and error.
+    /// The functions that run for real, by the names that [Libc#name] returns. The stream functions
+    /// are safe because the only streams are standard output and error.
     private static final Pattern COMPUTING =
             Pattern.compile(
                     String.join(
@@ -88,7 +90,8 @@ final class Imports {
         return CPP.matcher(name).matches();
     }
 
-    /// JNA's own library maps executable memory for its calls. What it calls is simulated.
+    /// Binds the imports of JNA's own library, which needs real executable memory for its calls.
+    /// The functions that it looks up are simulated.
     static long bindingOfJna(SharedObject.Import symbol) {
         var name = Libc.name(symbol.name());
         return name.startsWith("dl") || name.equals(Libc.ERRNO) ? binding(symbol) : 0;

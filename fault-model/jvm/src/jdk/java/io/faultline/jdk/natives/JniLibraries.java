@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Loads the JNI libraries that a program may use. Each process gets a private copy, whose imports
-/// are bound to [Libc], or end the run if they would reach the real machine.
+/// Loads the built-in or explicitly allowed JNI libraries into a simulated process. Each process
+/// gets a private copy of the file, whose imports are rebound to the simulated [Libc], or to a stub
+/// that aborts the run if they would reach the real machine.
 public final class JniLibraries {
 
     private static final String JNA = "JNA";
@@ -30,7 +31,7 @@ public final class JniLibraries {
 
     private JniLibraries() {}
 
-    /// Below `System.loadLibrary`.
+    /// Implements `System.loadLibrary`.
     public static void loadByName(SimulatedJvm jvm, Class<?> caller, String name) {
         var directories = System.getProperty("java.library.path", "");
         for (var directory : directories.split(File.pathSeparator)) {
@@ -49,9 +50,9 @@ public final class JniLibraries {
                 new UnsatisfiedLinkError("no " + name + " in java.library.path: " + directories));
     }
 
-    /// Below `System.load`.
+    /// Implements `System.load`.
     ///
-    /// @param file as the program names it
+    /// @param file the path as the program sees it
     public static void load(SimulatedJvm jvm, Class<?> caller, String file) {
         if (PrivateLibrary.isLoaded(caller, file)) {
             return;

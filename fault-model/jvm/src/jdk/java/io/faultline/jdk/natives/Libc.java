@@ -20,7 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The simulated C library. All its functions take and return integers or pointers.
+/// The simulated C library for native code in simulated programs: a table of the memory, process,
+/// time, file and dynamic linker functions, implemented in Java on the simulated host's clock and
+/// disk. All functions take and return integers or pointers.
 public final class Libc {
 
     static final String ERRNO = "errno_location";
@@ -82,12 +84,12 @@ public final class Libc {
         return isSystemCall(name) && !name.equals(ERRNO);
     }
 
-    /// Whether a program means the C library by a name or path.
+    /// Whether a library name or path refers to the C library.
     public static boolean isNamedBy(String library) {
         return FILE_NAME.matcher(library).matches();
     }
 
-    /// Says why a symbol is not found, and what to do.
+    /// Returns the error message and workaround for a function that is not simulated.
     public static String missing(String symbol) {
         return "the C function "
                 + symbol
@@ -95,7 +97,7 @@ public final class Libc {
                 + " docs/guide/native-code.md)";
     }
 
-    /// Says why another library cannot be opened, and what to do.
+    /// Returns the error message and workaround for a library other than the C library.
     public static String unopened(String library) {
         return "cannot open "
                 + library

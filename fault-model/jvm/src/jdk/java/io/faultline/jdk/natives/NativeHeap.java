@@ -7,7 +7,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The memory that a process has from `malloc`.
+/// The `malloc` heap of one simulated process.
 ///
 /// Blocks are real memory. They are zeroed and strictly aligned, so that neither their contents nor
 /// the low bits of their addresses depend on earlier runs.

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The state that the simulated C library keeps for one process.
+/// The per-process state of the simulated C library: heap, open files and `errno`. It also
+/// dispatches the process's calls to [Libc].
 public final class NativeProcess {
 
     /// The processes that have used the library. One thread runs at a time.

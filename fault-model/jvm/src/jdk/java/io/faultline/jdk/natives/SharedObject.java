@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// The dynamic symbol table of a 64-bit little-endian ELF library, as described in elf(5).
+/// Parses the dynamic symbol table of a 64-bit little-endian ELF library, as described in elf(5),
+/// and patches its imports so that a JNI library calls simulated functions.
 final class SharedObject {
 
     /// The magic number, `ELFCLASS64` and `ELFDATA2LSB`.

@@ -6,7 +6,8 @@ import java.io.File;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// A JNI library that is neither built in nor listed. Its imports decide the remedy.
+/// Thrown when a simulated program loads a JNI library that is neither built in nor listed in
+/// `nativeLibraries`. The library's imports determine which workaround the error suggests.
 @SuppressWarnings("serial")
 final class UnlistedLibrary extends RuntimeException {
 

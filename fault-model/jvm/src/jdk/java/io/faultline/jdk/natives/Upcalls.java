@@ -11,7 +11,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Addresses through which real native code calls the simulation. All processes share them.
+/// Creates the upcall stubs (C function pointers) through which real native code calls the
+/// simulated C library. All simulated processes share them.
 ///
 /// 64-bit Linux passes the first six integers or pointers in registers, also to variadic functions,
 /// so one signature serves every function.
