@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Samples single faults within the limits of a scenario's [Swarm], for a planner that chooses
-/// their times and victims itself.
+/// Generates single random faults within the limits of a scenario's [Swarm] (its settings for
+/// random fault injection), for a search planner that chooses the times and target hosts itself.
 public final class FaultSampler {
 
     private static final double SLOWER = 1000;
@@ -77,12 +77,12 @@ public final class FaultSampler {
         return kind.equals(Kind.name(Kill.class)) || kind.equals(Kind.name(Crash.class));
     }
 
-    /// Whether programs start again when a fault of this kind ends.
+    /// Whether programs restart when a fault of this kind ends.
     public static boolean isRestart(String kind) {
         return isLethal(kind) || kind.equals(Kind.name(GracefulStop.class));
     }
 
-    /// The scenario's own faults in a run with this seed.
+    /// The faults that the scenario lists explicitly, for a run with this seed.
     public List<PlannedFault> ownFaults(long seed) {
         return swarm.own(scenario.withSeed(seed));
     }
@@ -92,7 +92,8 @@ public final class FaultSampler {
         return scenario.roles().map(it -> List.copyOf(it.rules().keySet())).orElse(List.of());
     }
 
-    /// An outage of one target that has a role when it starts. Other faults stay as they are.
+    /// Retargets an outage at one host that has the role when it starts. Other faults are
+    /// unchanged.
     public Fault aimedAt(String role, Fault fault) {
         var holder =
                 Changed.in(
@@ -106,7 +107,7 @@ public final class FaultSampler {
                 : fault;
     }
 
-    /// A fault with random settings; empty if this kind cannot strike these victims.
+    /// Samples a fault with random settings; empty if this kind does not apply to these victims.
     ///
     /// @param strength a fraction of the swarm's maximum
     public Optional<Fault> sample(
@@ -116,8 +117,8 @@ public final class FaultSampler {
                 .map(it -> it instanceof SlowDisk slow ? slower(slow, random) : it);
     }
 
-    /// A swarm's factors leave an fsync within milliseconds, where no other fault or timeout hits
-    /// it.
+    /// Amplifies a slow disk. With a swarm's factors an fsync still takes only milliseconds, too
+    /// short to overlap another fault or a timeout.
     private Fault slower(SlowDisk slow, RandomStream random) {
         double factor =
                 slow.factor()

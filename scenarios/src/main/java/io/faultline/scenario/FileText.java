@@ -17,21 +17,21 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// The text of a scenario in a file. What its programs need is named there as it is seen from the
-/// folder of the file, so that a project can be handed on with the files in it; everywhere else, it
-/// is named in full.
+/// Rewrites the program paths in a scenario's YAML text between absolute and relative form. Saved
+/// files use paths relative to their own directory, so that a project can be moved or shared;
+/// everywhere else, paths are absolute.
 public final class FileText {
 
     private static final String PROGRAMS = "programs";
 
     private FileText() {}
 
-    /// What a file in a folder has of a scenario.
+    /// Makes the paths relative to a directory, for saving the scenario there.
     public static String into(Path folder, String scenario) {
         return changed(scenario, places -> ClassPath.seenFrom(folder, places));
     }
 
-    /// What the text of a file in a folder means elsewhere.
+    /// Makes the paths absolute in a scenario that was read from a directory.
     public static String outOf(Path folder, String scenario) {
         return changed(scenario, places -> ClassPath.inFull(places, folder));
     }
@@ -101,7 +101,7 @@ public final class FileText {
                 main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
     }
 
-    /// Changes a path. In a scenario each dollar sign of a path is doubled.
+    /// Rewrites one path. Scenarios escape a dollar sign by doubling it.
     private static Mapping changed(Mapping mapping, String key, UnaryOperator<String> change) {
         if (!(mapping.get(key).orElse(null) instanceof Scalar(var place, var text, var type))) {
             return mapping;

@@ -15,13 +15,13 @@ import io.faultline.scenario.format.FormatVersion;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What a scenario of an older version means where it says nothing, as far as one of the newest
-/// version means something else. With this written out, both are the same scenario, so there is one
-/// model behind them, and the defaults in its records are those of the newest version.
+/// Lists the versions of the scenario file format and the defaults in which the older one differs
+/// from the newest. The parser fills these defaults into an old file, so that one set of records,
+/// with the newest defaults, serves every version.
 public final class FormerDefaults {
     private FormerDefaults() {}
 
-    /// The first version, whose defaults were the habits of one system.
+    /// The first version, whose defaults mirrored the behaviour of one particular system.
     public static final FormatVersion V1 =
             new FormatVersion(
                     "faultline/v1",
@@ -47,9 +47,9 @@ public final class FormerDefaults {
     public static final List<FormatVersion> VERSIONS =
             List.of(FormatVersion.newest(Scenario.API_VERSION), V1);
 
-    /// The version of a name.
+    /// Looks up a version by name.
     ///
-    /// @throws IllegalArgumentException if there is none
+    /// @throws IllegalArgumentException if the version is unknown
     static FormatVersion version(String apiVersion) {
         return VERSIONS.stream()
                 .filter(version -> version.name().equals(apiVersion))
@@ -57,7 +57,7 @@ public final class FormerDefaults {
                 .orElseThrow(() -> new IllegalArgumentException(unknown(apiVersion)));
     }
 
-    /// What to say of a version that there is not.
+    /// Returns the error message for an unknown version.
     public static String unknown(String apiVersion) {
         return "unknown apiVersion '%s'; Faultline supports %s"
                 .formatted(

@@ -7,10 +7,10 @@ import io.faultline.model.workload.Workload;
 
 import java.util.Optional;
 
-/// What members and clients do by themselves when something goes wrong, and what a run can be made
-/// without.
+/// An automatic reaction of the simulated system to failures (elections, self-stops or client
+/// retries) that can be switched off in a scenario, to see how a run behaves without it.
 public enum Habit {
-    /// Members elect their leaders. Without that, the coordinator is in charge.
+    /// Members elect their leader. Without elections, the fixed coordinator leads.
     ELECTIONS {
         @Override
         Scenario leftOutOf(Scenario scenario) {
@@ -24,7 +24,7 @@ public enum Habit {
             return of(scenario, Changed.in(scenario.protocol(), "members", Optional.empty()));
         }
     },
-    /// Clients ask again.
+    /// Clients retry and hedge requests.
     REPETITIONS {
         @Override
         Scenario leftOutOf(Scenario scenario) {
@@ -33,7 +33,7 @@ public enum Habit {
         }
     };
 
-    /// The same scenario without it.
+    /// Returns the scenario with this behaviour disabled.
     abstract Scenario leftOutOf(Scenario scenario);
 
     private static Scenario of(Scenario scenario, Protocol protocol) {

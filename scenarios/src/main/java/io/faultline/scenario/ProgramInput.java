@@ -14,9 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A jar, directory or source file of the user's that the runs of a scenario depend on.
+/// A user-supplied file or directory that the runs of a scenario depend on, such as a jar, a source
+/// file or a server executable.
 ///
-/// @param role what it is to the scenario
+/// @param role how the scenario uses it, such as "classes" or "sources"
 /// @param place an absolute path
 public record ProgramInput(String role, Path place) {
 
@@ -24,7 +25,7 @@ public record ProgramInput(String role, Path place) {
         place = place.toAbsolutePath().normalize();
     }
 
-    /// Those of a scenario, and the custom classes that this thread finds.
+    /// Lists the inputs of a scenario's programs, and the custom classes visible to this thread.
     public static Stream<ProgramInput> of(Scenario scenario) {
         return Stream.concat(
                 classes(OwnCode.places().stream().map(Path::of).toList()),

@@ -35,7 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Restricts a [Swarm] to the faults that can affect a scenario's programs.
+/// Restricts random fault generation (a [Swarm]) to the fault kinds and hosts that can affect a
+/// scenario's real programs. For example, it excludes network faults if there is only one host.
 final class ProgramTargets {
 
     private static final Set<Class<?>> ONLY_FOR_MODELS =

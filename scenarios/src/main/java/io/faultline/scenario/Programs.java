@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// The settings of the unmodified programs of a scenario. Nothing here builds or compiles them; see
+/// The `programs` section of a scenario: the unmodified programs to run on simulated hosts, and
+/// their shared class path, JVM and scheduler settings. Nothing here builds or compiles them; see
 /// [ProgramCode].
 public record Programs(
         @Setting(
@@ -178,7 +179,7 @@ public record Programs(
                 .anyMatch(it -> launch(it).options().assertions().enablesAny());
     }
 
-    /// Why a program is not due before the end of the run, if it is not.
+    /// Returns an explanation if a program would not start before the run ends.
     public Optional<String> lateStart(String name, Phases phases) {
         return whole(name)
                 .starts()
@@ -240,8 +241,8 @@ public record Programs(
                 prepared.settings());
     }
 
-    /// The source of its class, or else of that of a program that it is like: unless it has a class
-    /// path of its own, it has those classes, too.
+    /// Returns the source file of a program's main class, or else of a program that it inherits
+    /// from through `like`. It shares those classes unless it has its own class path.
     private Optional<String> source(String name) {
         var source = whole(name).main().filter(ProgramCode::isSource);
         for (var at = Optional.of(name); source.isEmpty() && at.isPresent(); ) {

@@ -8,11 +8,11 @@ import io.faultline.scenario.execution.Runner;
 
 import java.util.LinkedHashMap;
 
-/// A scenario on a page: which node, partition and bucket is where before anything happens, and
-/// what it says.
+/// Renders an HTML overview of a scenario before it runs: the initial placement of nodes, shards
+/// and buckets, the scenario file, and the command that runs it.
 ///
-/// @param text of its file
-/// @param command runs it
+/// @param text the contents of the scenario file
+/// @param command the command that runs the scenario
 public record ScenarioPage(Scenario scenario, String text, String command) {
 
     public String html() {
@@ -42,7 +42,7 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
         html.raw("</div>\n");
     }
 
-    /// Of a system without partitions, or with programs.
+    /// Lists the nodes of a system that has programs or no shards.
     private void nodes(Html html) {
         var topology = scenario.topology();
         html.raw("<div class=\"card\"><div class=\"scroll\"><table><thead><tr><th>Node</th>");

@@ -12,29 +12,29 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/// A scenario of an older version as one of the newest that gives the same answers.
+/// Converts a scenario file from an older format version to the newest, preserving its results.
 ///
-/// What the older version means by saying nothing is written out, as far as it matters: a setting
-/// is left out if no run that was tried answers otherwise without it.
+/// Defaults that changed between the versions are written out explicitly, but only where they
+/// matter: a setting is omitted if a few trial runs give the same results without it.
 ///
-/// @param text the scenario, with the comments and the order that it had
-/// @param said what it says now that it left out before, by path
+/// @param text the upgraded file, with its original comments and order
+/// @param said the settings that were added, by path
 public record Upgrade(String text, SequencedMap<String, String> said) {
 
     /// How many runs are compared.
     public static final int SEEDS = 5;
 
-    /// What has to stay the same.
+    /// How closely the runs must match before and after the upgrade.
     public enum Same {
-        /// The exit code, and the answer to each expectation.
+        /// The exit code and the result of each expectation.
         ANSWERS,
         /// Every event as well.
         RUNS
     }
 
-    /// Whether a scenario is one of the newest version, and right.
+    /// Validates a scenario and returns whether it already has the newest version.
     ///
-    /// @throws ScenarioException if it is wrong
+    /// @throws ScenarioException if it is invalid
     public static boolean isNewest(Source source) {
         new ScenarioParser(Judge.VOCABULARY).read(source, Map.of());
         return Sketch.of(source).version().name().equals(Scenario.API_VERSION);
@@ -42,7 +42,7 @@ public record Upgrade(String text, SequencedMap<String, String> said) {
 
     /// Upgrades a scenario.
     ///
-    /// @throws ScenarioException if it is wrong
+    /// @throws ScenarioException if it is invalid
     public static Upgrade of(Source source, Same same) {
         var parser = new ScenarioParser(Judge.VOCABULARY);
         var written = parser.read(source, Map.of());
@@ -77,7 +77,7 @@ public record Upgrade(String text, SequencedMap<String, String> said) {
         return text;
     }
 
-    /// What some runs of a scenario say, that with its own seed first.
+    /// Returns the results of a few runs, starting with the scenario's own seed.
     private static List<Object> answers(Scenario scenario, Same same) {
         return LongStream.concat(
                         LongStream.of(scenario.seed()),

@@ -15,15 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A scenario, and where its settings are written.
+/// A parsed scenario together with its YAML tree and the source position of each setting, so that
+/// tools can point at a setting, or change it and parse the file again.
 ///
-/// @param implied what a file of an older version means by saying nothing, and one of the newest
-///   does not: values as in a file, by path
-/// @param settings what it says of the real system whose preset it names, by the names of the
-///   system
-/// @param tree the file with the command line's settings, before parameters and the preset are
-///   filled in
-/// @param folder the directory of the files that it names
+/// @param implied the defaults of an older format version that differ from the newest, as YAML
+///   values by path
+/// @param settings the settings of the real system whose preset the scenario uses, under that
+///   system's own names
+/// @param tree the file with the command line's overrides, before parameters and the preset are
+///   expanded
+/// @param folder the directory against which relative paths are resolved
 public record Written(
         Scenario scenario,
         Places places,
@@ -42,8 +43,8 @@ public record Written(
         return ScenarioParser.OVERRIDES.setting(tree, name);
     }
 
-    /// Where a setting of the real system is written, or the configuration file is named that has
-    /// it. Empty if it is left at its default.
+    /// Locates a setting of the real system, or the reference to the configuration file that
+    /// contains it. Empty if the setting has its default value.
     public Optional<Place> placeOfSystemSetting(String name) {
         var raw = Places.of(tree);
         return ScenarioParser.OVERRIDES

@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs that differ by their seeds alone, so that everything else is sent once.
+/// A compact, serializable form of simulation runs that differ only in their seed, so that the
+/// scenario is sent to a Spark executor once rather than once per run.
 ///
-/// @param task one of them, as [Task#toJson] writes it
-/// @param once the seeds of runs that are made once
-/// @param twice the seeds of runs that are made a second time, and compared
+/// @param task the common part of the tasks, as [Task#toJson] writes it
+/// @param once the seeds to run once
+/// @param twice the seeds to run twice, to check determinism
 record Batch(String task, List<Long> once, List<Long> twice) implements Serializable {
 
-    /// The tasks in batches.
+    /// Groups consecutive tasks that differ only in their seed.
     static List<Batch> of(List<Task> tasks) {
         var batches = new ArrayList<Batch>();
         for (int from = 0, to = 0; from < tasks.size(); from = to) {
@@ -36,7 +37,7 @@ record Batch(String task, List<Long> once, List<Long> twice) implements Serializ
         return tasks.stream().filter(task -> task.twice() == twice).map(Task::seed).toList();
     }
 
-    /// The tasks that it was made of, in any order.
+    /// Restores the original tasks, not necessarily in their order.
     Stream<Task> tasks() {
         var common = Task.ofJson(task);
         return Stream.concat(

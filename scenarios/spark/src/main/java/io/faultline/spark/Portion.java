@@ -10,13 +10,14 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 
-/// What one core of the cluster does before it reports: a task, as Spark calls it.
+/// The simulation runs that make up one Spark task. One executor core runs them sequentially and
+/// returns all their records together.
 record Portion(List<Batch> batches) implements Serializable {
 
-    /// What became of it.
+    /// The result of a Spark task.
     ///
     /// @param records the records of the runs, as [RunRecord#toJson] writes them
-    /// @param nanos how long the runs took together
+    /// @param nanos the total wall-clock time of the runs
     record Made(List<String> records, long nanos) implements Serializable {
 
         long nanosOfRun() {
@@ -24,12 +25,12 @@ record Portion(List<Batch> batches) implements Serializable {
         }
     }
 
-    /// One for each JVM that makes runs.
+    /// Lazily creates one worker per executor JVM.
     private static final class Here {
         static final Worker WORKER = new Worker(Runtime.getRuntime().availableProcessors());
     }
 
-    /// Makes the runs, in this thread. Exceptions in a run are part of its record.
+    /// Executes the runs in this thread. An exception in a run becomes part of its record.
     Made made() {
         var thread = Thread.currentThread();
         var classes = thread.getContextClassLoader();
@@ -49,7 +50,7 @@ record Portion(List<Batch> batches) implements Serializable {
         }
     }
 
-    /// The jars that the task names, where they lie on this machine.
+    /// Resolves the task's class path to the local copies on this executor.
     private static Task withFiles(Task task) {
         return task.with(task.classPath().stream().map(SparkFiles::get).toList());
     }

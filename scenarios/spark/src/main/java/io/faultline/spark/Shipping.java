@@ -23,24 +23,24 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
-/// Sends jars and folders with classes of the user's to all machines that make runs. There they are
-/// called by their content, so two jars of the same name do not meet.
+/// Distributes the user's jars and class directories to all Spark executors. Directories are packed
+/// into jars, and each jar is named by its SHA-256 hash, so equal file names cannot collide.
 final class Shipping {
 
     private final Path folder;
     private final Consumer<Path> send;
     private final Map<String, List<String>> names = new HashMap<>();
 
-    /// @param folder where files may be left for as long as this program runs
-    /// @param send has all machines get a file, now or later, under its name
+    /// @param folder a directory for temporary files that lasts as long as this JVM
+    /// @param send makes a file available to all current and future executors, under its name
     Shipping(Path folder, Consumer<Path> send) {
         this.folder = folder;
         this.send = send;
     }
 
-    /// Sends a jar with those that its manifest names, or a folder, unless it was sent before.
+    /// Sends a directory, or a jar and the jars in its manifest's class path, at most once.
     ///
-    /// @return their names on the other machines
+    /// @return the file names on the executors
     List<String> send(String place) {
         return names.computeIfAbsent(
                 place, _ -> withLibraries(Path.of(place)).stream().map(this::ship).toList());

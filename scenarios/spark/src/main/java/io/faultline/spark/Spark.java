@@ -7,7 +7,8 @@ import org.apache.spark.SparkContext;
 
 import java.util.Optional;
 
-/// Apache Spark by its name on the command line.
+/// The service provider behind `--engine spark`. It configures a Spark context for the given master
+/// and returns a [SparkEngine] that executes simulation runs on that cluster.
 public final class Spark implements Engine.Provider {
 
     private static final String MASTER = "spark.master";
@@ -38,13 +39,13 @@ public final class Spark implements Engine.Provider {
         }
     }
 
-    /// What campaigns need, where the user has not said anything else.
+    /// Adds the required JVM option, and defaults for the settings that the user left unset.
     private static SparkConf settings(SparkConf users) {
         var options = "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED";
         return users.setAppName("faultline")
                 .set(OPTIONS, (users.get(OPTIONS, "") + " " + options).strip())
                 .setIfMissing("spark.log.level", "WARN")
-                // Results are written as they come, and not kept.
+                // Results are written as they arrive and not kept in memory.
                 .setIfMissing("spark.driver.maxResultSize", "0")
                 // A machine may be lost more than once in a long campaign.
                 .setIfMissing("spark.task.maxFailures", "8");

@@ -25,16 +25,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Makes runs on the machines of a cluster.
+/// Executes the simulation runs of a campaign (a search or sweep) on an Apache Spark cluster.
 ///
-/// The tasks go out in waves, with a portion for each core. While one wave is run, others wait for
-/// cores that become free, so no core has to wait for the slowest run of a wave.
+/// Runs are submitted in waves. Each wave is a Spark job with one [Portion] per core, sized from
+/// the measured time per run. Three waves are in flight at once, so that no core idles while the
+/// slowest run of a wave finishes.
 final class SparkEngine implements Engine {
 
     private static final int WAVES = 3;
 
-    /// How long a portion takes, if runs are not longer. Spark needs a tenth of a second to give it
-    /// out.
+    /// The target duration of a Spark task, which amortizes about 0.1 s of scheduling overhead.
     private static final long NANOS_OF_PORTION = 4_000_000_000L;
 
     private static final int MOST_RUNS = 1000;
@@ -89,11 +89,11 @@ final class SparkEngine implements Engine {
         try {
             spark.cancelAllJobs();
         } catch (IllegalStateException _) {
-            // It has ended before.
+            // The context has already stopped.
         }
     }
 
-    /// What is thrown while records are taken, such as that a disk is full, is no fault of Spark's.
+    /// Unwraps errors of the record consumer, such as a full disk, which are not Spark failures.
     private static RuntimeException thrown(Throwable failure) {
         return switch (failure) {
             case Error ours -> throw ours;
@@ -109,7 +109,7 @@ final class SparkEngine implements Engine {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
-    /// What a machine does with what it is given.
+    /// The function that runs on an executor.
     private static final class Making
             extends AbstractFunction1<scala.collection.Iterator<Portion>, Made>
             implements Serializable {
@@ -121,7 +121,7 @@ final class SparkEngine implements Engine {
         }
     }
 
-    /// What the threads share.
+    /// The state and the submission loop that the wave threads share.
     private final class Work implements Runnable {
         private final Iterator<Task> tasks;
         private final Consumer<RunRecord> records;
@@ -150,7 +150,7 @@ final class SparkEngine implements Engine {
             }
         }
 
-        /// What fails then is only the consequence.
+        /// Keeps only the first failure; later ones result from the cancellation.
         private synchronized void fail(Throwable thrown) {
             if (failure == null) {
                 failure = thrown;
@@ -176,13 +176,13 @@ final class SparkEngine implements Engine {
             return !interrupted && failure == null && tasks.hasNext();
         }
 
-        /// Has the classes that a task needs sent along, once.
+        /// Ships the task's class path, and rewrites it to the names on the executors.
         private Task sent(Task task) {
             return task.with(
                     task.classPath().stream().map(shipping::send).flatMap(List::stream).toList());
         }
 
-        /// What comes back, portion by portion, from one thread of Spark.
+        /// Receives the result of each Spark task on the driver. Spark calls it from one thread.
         private final class Taking extends AbstractFunction2<Object, Made, BoxedUnit> {
 
             @Override

@@ -1,3 +1,3 @@
-/// Runs of campaigns on a cluster with Apache Spark. Spark gives out the work, repeats what a lost
-/// machine had of it, and brings the results; what a run is, it does not know.
+/// Distributes the simulation runs of a campaign over an Apache Spark cluster. Spark only schedules
+/// tasks, retries those of lost executors and collects the results.
 package io.faultline.spark;

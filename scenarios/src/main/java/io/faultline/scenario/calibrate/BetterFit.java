@@ -21,15 +21,16 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// A time-out with which a scenario predicts what was measured.
+/// A calibration suggestion: a new value for one protocol timeout with which the simulated
+/// latencies would match those measured in a real system.
 ///
-/// Each time-out of the protocol is made longer by a quarter. How far the median moves tells how
-/// long it has to be, since predictions go by time-outs in proportion.
+/// The search lengthens each timeout by 25%, observes how far the simulated median moves, and
+/// extrapolates linearly to the measured median. It then reruns with that value to confirm the fit.
 ///
-/// @param path as in `--set`
-/// @param today what it is
-/// @param value what it would have to be
-/// @param fit of the prediction that comes of it
+/// @param path the setting, as in `--set`
+/// @param today the current value
+/// @param value the suggested value
+/// @param fit the fit with the suggested value
 public record BetterFit(String path, String today, String value, Fit fit) {
 
     private static final Pattern DURATION = Pattern.compile("[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d)");
@@ -40,11 +41,11 @@ public record BetterFit(String path, String today, String value, Fit fit) {
     private static final double LONGEST = 10;
     private static final MathContext DIGITS = new MathContext(2);
 
-    /// Those that explain the difference, the best first.
+    /// Finds the timeout changes that make the difference insignificant, best fit first.
     ///
-    /// @param read reads the scenario with a setting changed, by its path
-    /// @param few gives the times of a scenario from a few runs
-    /// @param all gives them from all runs
+    /// @param read parses the scenario with overrides, given by path
+    /// @param few samples a scenario's latencies from a few runs
+    /// @param all samples them from the full number of runs
     public static List<BetterFit> find(
             Written written,
             Fit today,
@@ -82,7 +83,7 @@ public record BetterFit(String path, String today, String value, Fit fit) {
         return found;
     }
 
-    /// Nothing if the scenario cannot be like that, or has no such times then.
+    /// Returns empty if the value makes the scenario invalid or yields no samples.
     private static Optional<double[]> times(
             String path,
             String value,
@@ -96,7 +97,7 @@ public record BetterFit(String path, String today, String value, Fit fit) {
         }
     }
 
-    /// The time-outs of the protocol, those of the real system first.
+    /// Lists the protocol's timeouts, starting with those of the real system's preset.
     private static SequencedMap<String, String> settings(Written written) {
         var settings = new LinkedHashMap<String, String>();
         written.places()
@@ -122,7 +123,7 @@ public record BetterFit(String path, String today, String value, Fit fit) {
         }
     }
 
-    /// A setting with all its times longer, in two digits.
+    /// Scales every duration in a value, rounding to two significant digits.
     private static String scaled(String value, double factor) {
         return DURATION.matcher(value)
                 .replaceAll(time ->

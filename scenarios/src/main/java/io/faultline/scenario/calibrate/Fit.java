@@ -4,17 +4,17 @@ import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
 
 import java.util.Arrays;
 
-/// How well a prediction fits what was measured: the two distributions as they are, compared by the
-/// test of Kolmogorov and Smirnov.
+/// Compares latencies measured in a real system with those that a simulation predicts, using the
+/// two-sample Kolmogorov-Smirnov test.
 ///
-/// @param measured times in nanoseconds, the shortest first
-/// @param predicted the same
+/// @param measured the real latencies in nanoseconds, in ascending order
+/// @param predicted the simulated latencies, in the same form
 public record Fit(double[] measured, double[] predicted) {
 
-    /// Differences that chance makes less often than this are none of chance.
+    /// The significance level.
     public static final double LEVEL = 0.01;
 
-    /// The test needs at least this many times on each side.
+    /// The minimum size of each sample.
     public static final int FEWEST = 2;
 
     public Fit {
@@ -28,28 +28,28 @@ public record Fit(double[] measured, double[] predicted) {
         return copy;
     }
 
-    /// How far the two are apart at most, as a share of all.
+    /// Returns the test statistic: the largest distance between the two empirical CDFs.
     public double distance() {
         return new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(measured, predicted);
     }
 
-    /// How likely chance puts them that far apart if both are the same.
+    /// Returns the p-value.
     public double chance() {
         return new KolmogorovSmirnovTest().kolmogorovSmirnovTest(measured, predicted);
     }
 
-    /// Whether chance explains the difference.
+    /// Whether the difference is not significant.
     public boolean isChance() {
         return chance() >= LEVEL;
     }
 
-    /// The time that so many percent do not exceed.
+    /// Returns the nearest-rank percentile.
     public static double percentile(double percent, double... sorted) {
         int rank = (int) Math.ceil(sorted.length * percent / 100 - 1e-9);
         return sorted[Math.max(0, rank - 1)];
     }
 
-    /// How much longer the prediction is at a percentile, as a share of what was measured.
+    /// Returns the relative error of the prediction at a percentile; positive if it is too long.
     public double difference(double percent) {
         return percentile(percent, predicted) / percentile(percent, measured) - 1;
     }

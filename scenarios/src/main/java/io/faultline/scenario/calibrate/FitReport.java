@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// What people read of a fit: as text, as JSON and as a page.
+/// Renders the result of `faultline calibrate` as text, JSON or HTML: measured and simulated
+/// latency percentiles, whether they differ significantly, and timeouts that would close the gap.
 ///
-/// @param name that of the scenario
-/// @param metric what took the times that are compared
-/// @param explanations the time-outs that would explain a difference, the best first
+/// @param name the name of the scenario
+/// @param metric the latency metric that was compared
+/// @param explanations the timeout changes that would explain a difference, best first
 public record FitReport(String name, String metric, Fit fit, List<BetterFit> explanations) {
 
     private static final int MOST = 3;
     private static final double LEAST = 0.001;
 
-    /// Fewer times say little of how they are distributed.
+    /// With fewer measurements than this, the report warns that the test has little power.
     private static final int FEW = 10;
 
-    /// A row of the table.
     private record Row(String figure, String measured, String predicted, String difference) {}
 
     private List<Row> rows() {
@@ -83,7 +83,6 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                 : "With one of these settings, the difference would not be significant:";
     }
 
-    /// For the terminal.
     public String text() {
         var rows = rows();
         int[] widths =
@@ -131,7 +130,6 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
         return text.toString();
     }
 
-    /// For programs.
     public String json() {
         return new JsonObject()
                 .with("scenario", name)
@@ -161,9 +159,9 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                 .with("chance", explanation.fit().chance());
     }
 
-    /// For a browser.
+    /// Renders the HTML report.
     ///
-    /// @param scenario the arguments of a command that name the scenario
+    /// @param scenario the command-line arguments that select the scenario
     public String page(String scenario) {
         return CampaignHtml.page("Measured and predicted: " + name, html -> write(scenario, html));
     }

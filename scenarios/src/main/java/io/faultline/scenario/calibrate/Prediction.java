@@ -11,14 +11,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
-/// The times that runs of a scenario give.
+/// Runs a scenario with many seeds and pools the samples of one latency metric, so that calibration
+/// can compare them with measurements from a real system.
 ///
-/// @param metric that finds them in a run, as in `thresholds`
+/// @param metric the name of the metric, as in `thresholds`
 public record Prediction(LocalEngine engine, String metric) {
 
-    /// The times of runs with the seeds from 1 on, in nanoseconds, the shortest first.
+    /// Returns the latencies of seeds 1 to `seeds`, in nanoseconds and in ascending order.
     ///
-    /// @throws IllegalArgumentException if the metric is none of times that the runs have
+    /// @throws IllegalArgumentException if the runs have no such latency metric
     public double[] times(Scenario scenario, int seeds) {
         var text = ScenarioWriter.write(scenario);
         var found = new ConcurrentHashMap<Long, Samples>(); // has no order

@@ -20,9 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A failed run of a scenario's programs without any faults, which precedes their search.
+/// A failure of the fault-free control run that precedes a search over real programs. It shows that
+/// the programs have a defect, or cannot be tested at all, even before any fault is injected.
 ///
-/// It uses the scenario's own seed, so every part of a search gets the same result.
+/// The run uses the scenario's own seed, so every part of a split search gets the same result.
 ///
 /// @param scenario the scenario without its faults
 /// @param finding the check that did not hold, and why
@@ -64,8 +65,8 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
                                                         new Baseline(calm, sentence(it), false))));
     }
 
-    /// An observed violation of safety. What was expected but did not happen may need a fault, and
-    /// so may any expected observation if the scenario plans its own faults.
+    /// Finds an observed safety violation. Missing events are ignored because they may need a
+    /// fault, as are all expected observations if the scenario lists explicit faults.
     private static Optional<Judgement> violation(Scenario scenario, Run run) {
         var aboutFaults =
                 scenario.faults().isEmpty()
@@ -81,8 +82,8 @@ public record Baseline(Scenario scenario, String finding, boolean isViolation) {
                 .filter(it -> it.concern() == Concern.SAFETY && it.witness().isPresent());
     }
 
-    /// What keeps the programs from being tested. It must recur with another seed and with the
-    /// faults; otherwise it may be a rare race, or the programs may depend on a fault.
+    /// Finds a problem that prevents testing. It must recur with another seed and with the faults;
+    /// otherwise it may be a rare race, or the programs may depend on a fault.
     private static Optional<Judgement> obstacle(
             Scenario scenario, Run calm, LocalEngine engine, Optional<Duration> timeout) {
         var exit = calm.falseStart();

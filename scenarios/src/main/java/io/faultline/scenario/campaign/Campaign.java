@@ -8,18 +8,17 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Has an engine make the runs that a planner wants, until there are no more, enough is known, the
-/// time is over or it is interrupted.
+/// Drives a batch of simulation runs, such as a seed search or a parameter sweep. A [Planner]
+/// chooses the runs, an [Engine] executes them, and a [RunLog] stores their records. It ends when
+/// the planner is done, the time budget is exhausted or it is interrupted.
 ///
-/// Runs are made in any order, and written down as they come. What is in the log is not run again,
-/// so a campaign that was ended goes on where it was. The planner learns of the runs in the order
-/// in which it planned them, up to the first that is still missing. So the same plan gives the same
-/// results, on one core or many, in one go or resumed. Only a budget of time, which counts as far
-/// as it goes, is another one every time.
+/// Runs finish in any order and are logged as they finish. Logged runs are not repeated, so an
+/// interrupted campaign can resume. The planner receives the results in plan order, up to the first
+/// missing run, so the outcome does not depend on parallelism or resumption. Only a time budget
+/// makes it vary.
 public final class Campaign {
 
-    /// Records that are kept in memory because one that was planned earlier is not there yet;
-    /// further ones are read again from the log.
+    /// The maximum number of out-of-order records kept in memory; the rest are reread from the log.
     private static final int KEPT = 1000;
 
     private final Planner planner;
@@ -34,13 +33,13 @@ public final class Campaign {
 
     /// Why a campaign ended.
     public enum Ending {
-        /// Every run that was wanted was made.
+        /// Every planned run was executed.
         ALL("all seeds were run"),
-        /// There were as many failures as were asked for.
+        /// The requested number of failures was found.
         FAILURES("the requested number of failures was reached"),
-        /// Nothing new came for as many seeds as were asked for.
+        /// The requested number of seeds found nothing new.
         STABLE("the requested number of seeds found nothing new"),
-        /// The time was over.
+        /// The time budget was exhausted.
         BUDGET("the time budget was exhausted"),
         /// No seed was run, since a [Baseline] showed that none can test anything.
         BASELINE("the scenario fails even without faults"),
@@ -53,16 +52,16 @@ public final class Campaign {
             this.sentence = sentence;
         }
 
-        /// It in words.
+        /// Describes the reason for reports.
         public String sentence() {
             return sentence;
         }
     }
 
-    /// @param planner says what is run
-    /// @param log what was run before, and where records are written
-    /// @param engine makes the runs
-    /// @param budget after how long no more runs are begun
+    /// @param planner chooses the runs
+    /// @param log holds the records of earlier runs and receives new ones
+    /// @param engine executes the runs
+    /// @param budget the wall-clock time after which no more runs are started
     public Campaign(Planner planner, RunLog log, Engine engine, Optional<Duration> budget) {
         this.planner = planner;
         this.log = log;
@@ -72,9 +71,9 @@ public final class Campaign {
         learn();
     }
 
-    /// Makes all runs that are wanted and have not been made yet.
+    /// Executes all planned runs that are not in the log yet.
     ///
-    /// @return why it ended
+    /// @return why the campaign ended
     public Ending run() {
         for (var now = open(); now.isPresent(); now = open()) {
             engine.run(now.get(), this::take);
@@ -83,23 +82,23 @@ public final class Campaign {
         return ending().orElseThrow();
     }
 
-    /// Gives up what is being run, and makes no more runs. May be called from any thread.
+    /// Aborts the runs in progress and starts no more. May be called from any thread.
     public void interrupt() {
         end(Ending.INTERRUPTED);
         engine.interrupt();
     }
 
-    /// Why it ended; nothing as long as it goes on.
+    /// Returns why the campaign ended; empty while it continues.
     public synchronized Optional<Ending> ending() {
         return ending;
     }
 
-    /// How many runs were made so far, without those that were in the log.
+    /// Counts the runs executed so far, excluding those that were already in the log.
     public synchronized long made() {
         return made;
     }
 
-    /// Takes from the planner what it knows, while it learns nothing.
+    /// Calls a reader of the planner's state while no results are delivered to the planner.
     public synchronized <T> T paused(Supplier<T> look) {
         return look.get();
     }
@@ -108,7 +107,7 @@ public final class Campaign {
         return Optional.of(round).filter(_ -> !isOver());
     }
 
-    /// An engine that leaves runs out was interrupted, though not by this campaign.
+    /// An engine that returns without finishing the round was interrupted externally.
     private synchronized void giveUp(Round left) {
         if (left == round) {
             end(Ending.INTERRUPTED);
@@ -126,8 +125,7 @@ public final class Campaign {
         }
     }
 
-    /// Has the planner learn what there is, in the order of its plan, up to the first run that is
-    /// missing.
+    /// Delivers results to the planner in plan order, up to the first missing run.
     private void learn() {
         while (ending.isEmpty() || ending.get() == Ending.BUDGET) {
             var due = round.due();
@@ -168,7 +166,7 @@ public final class Campaign {
         }
     }
 
-    /// The tasks of a round that are still to be run, and how far the planner has learnt of it.
+    /// Two cursors over a round's tasks: the next to execute, and the next whose result is due.
     private final class Round implements Iterator<Task> {
         private final Iterator<Task> toRun;
         private final Iterator<Task> toLearn;
@@ -180,7 +178,7 @@ public final class Campaign {
             toLearn = tasks.iterator();
         }
 
-        /// The first of which the planner has not learnt; nothing if it has learnt of all.
+        /// Returns the first task whose result the planner has not received, if any.
         Optional<Task> due() {
             if (due == null && toLearn.hasNext()) {
                 due = toLearn.next();
@@ -208,7 +206,7 @@ public final class Campaign {
             }
         }
 
-        /// Gives out what it has announced, even if the campaign has ended since.
+        /// Returns the task that `hasNext` announced, even if the campaign has ended since.
         @Override
         public Task next() {
             synchronized (Campaign.this) {

@@ -3,13 +3,12 @@ package io.faultline.scenario.campaign;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A table as a text.
+/// Formats rows of strings as a plain-text table with left-aligned columns.
 public final class Columns {
 
     private Columns() {}
 
-    /// The rows of a table with columns as wide as what is in them. What stands alone at the end of
-    /// a row takes the room that it needs.
+    /// Pads each column to its widest cell. The last cell of a row is neither padded nor counted.
     public static List<String> aligned(List<List<String>> rows) {
         var widths = new ArrayList<Integer>();
         for (var row : rows) {

@@ -10,23 +10,23 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A folder of results that one command has to itself, until it closes this or ends. A second one
-/// is refused before it changes anything there.
+/// An exclusive lock on a results directory, held until it is closed or the process exits. A second
+/// command is rejected before it changes anything there.
 ///
-/// The operating system locks a file in the folder, which stays there empty: a lock on a file that
-/// was deleted would keep no other program away.
+/// It is an OS file lock on an empty `.lock` file. The file is never deleted, because a lock on a
+/// deleted file would not exclude other processes.
 public final class FolderLock implements AutoCloseable {
 
     static final String NAME = ".lock";
 
-    /// Those of this process. The operating system does not tell its threads apart, and takes the
-    /// lock away as soon as any of them closes the file.
+    /// The directories that this process has locked. File locks do not distinguish threads, and the
+    /// OS releases them as soon as any thread closes the file.
     private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
     private final FileChannel channel;
 
-    /// Another command is at work in a folder.
+    /// Thrown if another command holds the lock.
     public static final class InUse extends FileSystemException {
         private static final long serialVersionUID = 1;
 
@@ -40,9 +40,9 @@ public final class FolderLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /// Takes a folder, which is made if there is none.
+    /// Locks a directory, creating it if necessary.
     ///
-    /// @throws InUse if another command has it
+    /// @throws InUse if another command holds the lock
     public static FolderLock of(Path folder) throws IOException {
         WholeFile.createFolders(folder);
         var real = folder.toRealPath();
@@ -69,7 +69,7 @@ public final class FolderLock implements AutoCloseable {
         }
     }
 
-    /// Some network file systems have no locks. Results can be written there all the same.
+    /// Treats the lock as free on file systems without locks, such as some network file systems.
     private static boolean isTaken(FileChannel channel) {
         try {
             return channel.tryLock() == null;

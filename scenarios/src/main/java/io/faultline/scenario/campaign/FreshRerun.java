@@ -3,11 +3,11 @@ package io.faultline.scenario.campaign;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Decides which failures of a search are rerun in a fresh JVM, as the command that the search
-/// prints would run them: each that could become the first of its signature.
+/// Selects the failing runs of a search that must be confirmed in a fresh JVM, as the printed
+/// replay command would run them: each that could become the lowest seed of its failure signature.
 ///
-/// A failure that reproduces leaves its record as it is, so the results do not depend on which
-/// further ones were rerun because of the order in which they finished.
+/// A failure that reproduces keeps its record unchanged, so the results do not depend on which
+/// additional failures were rerun because of the order in which runs finished.
 final class FreshRerun {
 
     private final Map<Signature, Long> reproduced = new HashMap<>(); // looked up, never iterated
@@ -19,7 +19,7 @@ final class FreshRerun {
                 && record.seed() <= reproduced.getOrDefault(record.signature(), Long.MAX_VALUE);
     }
 
-    /// The record of a failure, or one that says that its rerun diverged.
+    /// Returns the failure's record, marked as not reproducible if the rerun diverged.
     synchronized RunRecord compare(RunRecord failure, RunRecord rerun) {
         var compared = failure.comparedWith(rerun, "the rerun in a fresh JVM");
         if (compared.exitCode() != RunRecord.NOT_REPEATABLE) {

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/// The part of a run's record that only a guided search has.
+/// The extra data that a feedback-guided search stores in a run's record: the overrides that define
+/// the run, and the feedback extracted from its trace.
 ///
-/// @param settings turn the searched scenario into that of the run, as `--set` takes them
+/// @param settings the `--set` overrides that turn the searched scenario into this run's
 /// @param feedback empty if the run left no complete trace
 public record Guidance(SequencedMap<String, String> settings, Optional<Feedback> feedback) {
 
@@ -19,7 +20,7 @@ public record Guidance(SequencedMap<String, String> settings, Optional<Feedback>
         settings = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(settings));
     }
 
-    /// Settings as arguments of a command, each after a space.
+    /// Formats settings as shell-quoted `--set` arguments, each preceded by a space.
     public static String arguments(SequencedMap<String, String> settings) {
         return settings.entrySet().stream()
                 .map(it -> " --set " + ShellWords.quoted(it.getKey() + "=" + it.getValue()))

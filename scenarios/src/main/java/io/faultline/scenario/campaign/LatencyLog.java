@@ -10,11 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// `latencies.hlog`: every latency of a campaign as one distribution over all seeds, in the log
-/// format of HdrHistogram, each under a tag of its own: `detection.latency`, or in a sweep
-/// `detection.latency{cell:3}`.
+/// Writes `latencies.hlog`, an HdrHistogram log with one histogram per latency metric, merged over
+/// all seeds of a search or sweep. Each is tagged with its metric: `detection.latency`, or in a
+/// sweep `detection.latency{cell:3}`.
 ///
-/// @param version that of this program
+/// @param version the Faultline version
 /// @param byTag the distributions
 public record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
 

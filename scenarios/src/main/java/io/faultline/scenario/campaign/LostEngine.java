@@ -1,9 +1,9 @@
 package io.faultline.scenario.campaign;
 
-/// The machines that made runs are gone. What they made is there, and a campaign can go on with it.
+/// Thrown when the cluster that executes a campaign's simulation runs fails or becomes unreachable.
+/// Completed runs are already logged, so the campaign can be resumed.
 public final class LostEngine extends RuntimeException {
 
-    /// @param message what has happened, and why
     public LostEngine(String message, Throwable cause) {
         super(message, cause);
     }

@@ -4,10 +4,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The versions of Faultline that made the runs of a campaign. Its plan names them: a scenario in
-/// its first line, and a list of cells in each.
+/// The Faultline versions that executed the runs of a stored search or sweep, used to decide
+/// whether it can be resumed or merged. They are stamped into its plan file: in the first line of a
+/// scenario, or in every line of a list of sweep cells.
 ///
-/// @param versions none if the plan does not say
+/// @param versions empty if the plan has no stamp
 public record MadeBy(List<String> versions) {
 
     private static final String COMMENT = "# by faultline ";
@@ -17,7 +18,7 @@ public record MadeBy(List<String> versions) {
                     "(?m)^# by faultline (.*)\n"
                             + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
 
-    /// Releases that name their commit. What they stored can be resumed and merged.
+    /// Releases whose version includes the commit. Their results can be resumed and merged.
     private static final List<String> RELEASES =
             List.of("0.1.0-SNAPSHOT+16ee1b4205b0", "0.1.0-SNAPSHOT+53b80d33de2c");
 
@@ -30,7 +31,7 @@ public record MadeBy(List<String> versions) {
         versions = List.copyOf(versions);
     }
 
-    /// What a plan says.
+    /// Reads the stamp of a plan.
     public static MadeBy in(String plan) {
         return VERSION.matcher(plan)
                 .results()
@@ -45,12 +46,12 @@ public record MadeBy(List<String> versions) {
         return new MadeBy(List.of(versions.split(AND)));
     }
 
-    /// A plan that names no version.
+    /// Removes the stamp from a plan.
     public static String without(String plan) {
         return VERSION.matcher(plan).replaceAll("");
     }
 
-    /// A plan that names these versions, and no others.
+    /// Stamps a plan with these versions, replacing any earlier stamp.
     public String into(String plan) {
         var bare = without(plan);
         return bare.startsWith(BEGIN)
@@ -59,25 +60,25 @@ public record MadeBy(List<String> versions) {
                 : COMMENT + this + "\n" + bare;
     }
 
-    /// These versions and others, each once.
+    /// Returns the union of both lists of versions.
     public MadeBy and(MadeBy others) {
         var all = new LinkedHashSet<>(versions);
         all.addAll(others.versions);
         return new MadeBy(List.copyOf(all));
     }
 
-    /// Whether one version made them all.
+    /// Whether the given version executed all runs.
     public boolean isAll(String version) {
         return versions.equals(List.of(version));
     }
 
-    /// Whether runs of another version would be runs of another model, as far as is known: the
-    /// first releases do not say of which commit they are.
+    /// Whether the given version is known to be a different build, whose model may differ. The
+    /// first releases do not include their commit, so nothing is known about them.
     public boolean isOtherModel(String version) {
         return !versions.contains(version) && versions.stream().anyMatch(MadeBy::namesCommit);
     }
 
-    /// Whether only releases made them.
+    /// Whether all versions are releases.
     public boolean areReleases() {
         return versions.stream().allMatch(it -> !namesCommit(it) || RELEASES.contains(it));
     }

@@ -18,10 +18,11 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// What the folder of a campaign keeps of what is run.
+/// Normalizes the plan (the scenario or the sweep cells) stored in a campaign's results directory,
+/// so that plans written by different Faultline versions can be compared.
 ///
-/// A scenario is written there with nothing left to defaults, but an older version of Faultline did
-/// not know every setting of today. So texts are compared as today's version writes them.
+/// A stored scenario spells out every default, but lacks settings that were added later. So it is
+/// parsed and written again by the current version before the comparison.
 public final class PlanText {
 
     private static final Pattern ABOUT = Pattern.compile("(?m)^about: .*\\n");
@@ -31,7 +32,7 @@ public final class PlanText {
 
     private PlanText() {}
 
-    /// The plan of a sweep or an estimate with every setting of today, line by line.
+    /// Normalizes the plan of a sweep or an estimate, which has one cell per line.
     public static String ofSweep(String text) {
         return text.lines().map(PlanText::ofCell).collect(Collectors.joining("\n"));
     }
@@ -45,17 +46,15 @@ public final class PlanText {
                 .replaceAll(path -> ScenarioParser.FORMER_KEYS.current(path.group()));
     }
 
-    /// What the runs of a scenario depend on, with every setting of today. Whether it asks for all
-    /// promises says only how a run is judged: files of faultline/v1 ask for all, and the same
-    /// scenarios of the catalogue today for those that they name. What it is `about` is for people.
+    /// Normalizes a scenario and drops what cannot affect its runs: the `about` text, and whether
+    /// all guarantees are checked (as in faultline/v1) or only the named ones.
     public static String ofRuns(String scenario) {
         return ABOUT.matcher(inFull(scenario).replace("promises: all", "promises: named"))
                 .replaceFirst("");
     }
 
-    /// A scenario with every setting of today. The comments at its top stay: they say which values
-    /// its parameters had. A text that cannot be read stays as it is, and so differs from all that
-    /// can.
+    /// Rewrites a scenario with every current setting, keeping the leading comments, which record
+    /// its parameter values. An unparsable text is returned unchanged, so it equals no valid one.
     public static String inFull(String scenario) {
         var comments =
                 scenario.lines()
@@ -72,7 +71,7 @@ public final class PlanText {
         }
     }
 
-    /// Whether two texts are one scenario, whatever they say of its parameters.
+    /// Whether two scenarios are equal apart from their leading comments.
     public static boolean isSame(String scenario, String other) {
         return withoutComments(scenario).equals(withoutComments(other));
     }
@@ -83,8 +82,8 @@ public final class PlanText {
                 .collect(Collectors.joining("\n"));
     }
 
-    /// The settings of a scenario, by their paths: `protocol.detector.suspect`, `faults[0].at`.
-    /// Renamed settings have their current keys. Nothing if it is none.
+    /// Flattens a scenario into settings by path: `protocol.detector.suspect`, `faults[0].at`.
+    /// Renamed settings get their current keys. Empty if the text cannot be parsed.
     public static SequencedMap<String, String> settings(String scenario) {
         var settings = new LinkedHashMap<String, String>();
         YamlReader.read("", scenario, new Problems()).ifPresent(tree -> add(settings, "", tree));

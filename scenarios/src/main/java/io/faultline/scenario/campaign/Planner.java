@@ -3,26 +3,26 @@ package io.faultline.scenario.campaign;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Says which runs a [Campaign] makes next, learns what came of them, and ends it.
+/// The strategy of a [Campaign]: chooses the next simulation runs, consumes their results and
+/// decides when to stop.
 ///
-/// Runs are planned in rounds. Within a round nothing that is learnt changes which runs there are,
-/// so they can be made at once, in any order; what was learnt decides on the next round. All is
-/// learnt in the order of the plan. So a planner decides the same on one core or many, in one go or
-/// resumed, as long as it goes by nothing but what it has learnt.
+/// Runs are planned in rounds. The runs of a round are fixed, so they can execute in parallel;
+/// their results determine the next round. Results are delivered in plan order, so a planner that
+/// depends only on them is deterministic regardless of parallelism or resumption.
 ///
 /// It is called by one thread at a time.
 public interface Planner {
 
-    /// The next round; an empty one ends the campaign. Asked for once all runs of the round before
-    /// are learnt.
+    /// Plans the next round; an empty one ends the campaign. Called once all results of the
+    /// previous round have been delivered.
     ///
-    /// @return the tasks, no two of which have both the cell and the seed in common, in this round
-    ///   or in all; it may be endless, and gives the same tasks each time that it is gone through
+    /// @return the tasks, whose (cell, seed) pairs must be unique across all rounds; the iterable
+    ///   may be infinite, and must yield the same tasks on every iteration
     Iterable<Task> next();
 
-    /// Learns what came of the next run of the round.
+    /// Receives the result of the round's next run.
     ///
-    /// @param run reads its record, which takes time; may be left alone
-    /// @return why no more runs are made, if enough is known now
+    /// @param run loads the record, which can be slow; need not be called
+    /// @return the reason to stop, or empty to continue
     Optional<Campaign.Ending> learn(Supplier<RunRecord> run);
 }

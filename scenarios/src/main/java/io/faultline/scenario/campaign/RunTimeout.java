@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Interrupts a run that takes too much real time.
+/// A watchdog that interrupts a simulation run once it exceeds a wall-clock time limit. The timer
+/// stops when the simulation ends, so checking the results does not count.
 final class RunTimeout implements Run.Watcher, AutoCloseable {
 
     private final Duration limit;
@@ -17,7 +18,7 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
         this.limit = limit;
     }
 
-    /// A run that is repeated in another JVM has the whole time again.
+    /// Restarts the timer, so a run that is retried in another JVM gets the full limit again.
     @Override
     public void runs(Running simulation) {
         close();

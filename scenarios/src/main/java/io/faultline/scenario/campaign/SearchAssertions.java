@@ -15,10 +15,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The assertions of the Antithesis SDK that some run of a search must satisfy: a `sometimes` must
-/// be true, a `reachable` or an `always` must be reached. No single run is inconclusive for them.
+/// Aggregates, over all runs of a search, the Antithesis SDK assertions that at least one run must
+/// satisfy: a `sometimes` must be true, and a `reachable` or an `always` must be reached. A single
+/// run that misses one is therefore not inconclusive.
 ///
-/// @param runs how many runs satisfied each, by name
+/// @param runs the number of runs that satisfied each assertion, by name
 public record SearchAssertions(SortedMap<String, Long> runs) {
 
     public static final SearchAssertions NONE = new SearchAssertions(new TreeMap<>());
@@ -34,7 +35,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
         return new SearchAssertions(runs);
     }
 
-    /// A run whose verdict leaves these assertions to the search.
+    /// Marks the run's unreached assertions as held, because the search checks them as a whole.
     Run defer(Run run) {
         var judgements = run.result().verdict().judgements().stream().map(this::defer).toList();
         return new Run(
@@ -64,12 +65,12 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
         return new SearchAssertions(both);
     }
 
-    /// Those that no run satisfied.
+    /// Lists the assertions that no run satisfied.
     public List<String> unsatisfied() {
         return runs.keySet().stream().filter(name -> runs.get(name) == 0).toList();
     }
 
-    /// A sentence about all of them; nothing if there are none.
+    /// Summarizes the assertions in one sentence; empty if there are none.
     public Optional<String> sentence() {
         var missing = unsatisfied();
         return Optional.of(

@@ -34,14 +34,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Makes runs of tasks, each in the thread that asks for it. There is one in each program that
-/// makes runs, whatever engine gave it the tasks.
+/// Executes the [Task]s of a campaign, each as a simulation run in the calling thread, and reduces
+/// them to [RunRecord]s. Each JVM that executes runs has one, whichever engine supplies the tasks.
+/// It caches parsed scenarios and class loaders, and reruns tasks to check determinism.
 ///
-/// A run that memory ended beside others is made again alone, so what becomes of it does not depend
-/// on the number of threads.
+/// A run that exhausts the heap while others are running is retried alone, so its result does not
+/// depend on the number of threads.
 public final class Worker {
 
-    /// Tasks of one scenario come one after the other, so few are needed at once.
+    /// The size of the scenario cache. Tasks arrive grouped by scenario, so it can be small.
     private static final int SCENARIOS = 64;
 
     private final int threads;
@@ -53,7 +54,7 @@ public final class Worker {
     private volatile boolean interrupted;
     private volatile BiConsumer<RunRecord, Run> viewer = (_, _) -> {};
 
-    /// The scenarios that were read last.
+    /// A bounded cache of the most recently parsed scenarios.
     private static final class Latest extends LinkedHashMap<Source, Scenario> {
         private static final long serialVersionUID = 1;
 
@@ -63,12 +64,12 @@ public final class Worker {
         }
     }
 
-    /// What came of one attempt to make a run.
+    /// The result of one attempt at a run.
     ///
-    /// @param lackedMemory whether memory ended it, so that it has to be made again alone
+    /// @param lackedMemory whether it ran out of memory and must be retried alone
     private record Attempt<T>(Optional<T> kept, boolean lackedMemory) {}
 
-    /// Keeps hold of a simulation for as long as it may be interrupted.
+    /// Registers a running simulation so that the worker can interrupt it.
     private final class Hold implements Run.Watcher {
         private final Run.Watcher further;
         private Running simulation;
@@ -100,21 +101,21 @@ public final class Worker {
         }
     }
 
-    /// @param threads how many threads ask for runs at once
+    /// @param threads the number of threads that call this worker concurrently
     public Worker(int threads) {
         this.threads = threads;
     }
 
-    /// Shows each whole run of which a record is made to a viewer, once, before it is given away.
+    /// Sets a callback that sees each complete run once, before only its record is kept.
     ///
     /// @param viewer is called by several threads at once
     void showTo(BiConsumer<RunRecord, Run> viewer) {
         this.viewer = viewer;
     }
 
-    /// Makes the run of a task, twice if that is asked for.
+    /// Runs a task, twice if it asks for a determinism check.
     ///
-    /// @return nothing if the worker was interrupted meanwhile
+    /// @return empty if the worker was interrupted
     public Optional<RunRecord> record(Task task) {
         var first = record(task, options(task), viewer);
         if (task.twice() && first.filter(Predicate.not(RunRecord::isProvisional)).isPresent()) {
@@ -180,15 +181,15 @@ public final class Worker {
                 : record.with(Feedback.of(trace, scenario.asRun(trace).phases()));
     }
 
-    /// Makes the run of a task once, and keeps of it, whose trace may be large, what the caller
-    /// wants. An exception from preparing, judging or reducing it is thrown.
+    /// Runs a task once and reduces the run, whose trace may be large, to what the caller needs.
+    /// Exceptions from preparing, checking or reducing the run propagate.
     ///
-    /// @return nothing if the worker was interrupted meanwhile
+    /// @return empty if the worker was interrupted
     public <T> Optional<T> make(Task task, Function<Run, T> reduction) {
         return make(scenario(task), options(task), reduction);
     }
 
-    /// Makes a run of a scenario whose classes the thread finds, as [#make(Task, Function)].
+    /// Like [#make(Task, Function)], for a scenario whose classes this thread can already load.
     public <T> Optional<T> make(
             Scenario scenario, Run.Options options, Function<Run, T> reduction) {
         boolean isAlone = threads == 1 || !Runner.of(scenario).sharesHeap();
@@ -198,8 +199,8 @@ public final class Worker {
                 : first.kept();
     }
 
-    /// @param last whether it is not made again, even if memory ends it
-    /// @param place what has to be held for as long as the run takes
+    /// @param last whether this is the final attempt, even if it runs out of memory
+    /// @param place the lock to hold during the run: shared, or exclusive to run alone
     private <T> Attempt<T> make(
             Scenario scenario,
             Run.Options options,
@@ -222,7 +223,7 @@ public final class Worker {
         }
     }
 
-    /// Gives up what is being run, and makes no more runs. May be called from any thread.
+    /// Aborts the runs in progress and starts no more. May be called from any thread.
     public void interrupt() {
         interrupted = true;
         running.forEach(Running::interrupt);
@@ -241,7 +242,7 @@ public final class Worker {
         return new Run.Options(task.command(), "").altered(task.alteration());
     }
 
-    /// The scenario of a task, whose classes this thread finds from now on.
+    /// Returns the task's scenario, and sets this thread's context class loader for its classes.
     private Scenario scenario(Task task) {
         if (!task.classPath().equals(OwnCode.places())) {
             Thread.currentThread()
@@ -266,7 +267,7 @@ public final class Worker {
         return OwnCode.loader(classPath.stream().map(Path::of).toList());
     }
 
-    /// The same text may name classes of different places.
+    /// Includes the class path in the cache key, since one text can refer to different classes.
     private static Source source(Task task) {
         return new Source(
                 Stream.concat(Stream.of("task"), task.classPath().stream())

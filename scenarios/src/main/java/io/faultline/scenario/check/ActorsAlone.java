@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What cannot be asked of a system without partitions, which consists of the user's actors alone:
-/// whatever is said of partitions would hold there, and prove nothing.
+/// Validates a scenario that has no shards and consists only of the user's actors or programs. It
+/// rejects workloads, protocol settings, expectations and metrics that concern shards, because
+/// they would hold vacuously.
 public record ActorsAlone(Bindings bindings, Vocabulary vocabulary, Problems problems) {
 
     private static final List<String> EXPECTED =
@@ -37,7 +38,7 @@ public record ActorsAlone(Bindings bindings, Vocabulary vocabulary, Problems pro
                     "expect.sometimes[",
                     "expect.eventually[");
 
-    /// Names that say something of any system.
+    /// Expectations that apply to any system.
     private static final Set<String> OF_ALL =
             Set.of("time-monotone", "message-lost", "programs-up");
 
@@ -83,7 +84,7 @@ public record ActorsAlone(Bindings bindings, Vocabulary vocabulary, Problems pro
                         .anyMatch(it -> it.isOfPrograms() && it.label().equals(name));
     }
 
-    /// Whatever differs from its default was meant to do something.
+    /// Rejects protocol settings that differ from their defaults, since they would have no effect.
     private void checkParts(Protocol protocol) {
         for (var part : Unbinder.tree(protocol).entries()) {
             if (!part.name().equals("actors")
@@ -96,7 +97,7 @@ public record ActorsAlone(Bindings bindings, Vocabulary vocabulary, Problems pro
         }
     }
 
-    /// Whether a metric says something of any system.
+    /// Whether a metric applies to any system, with or without shards.
     public static boolean isMeasured(String metric) {
         return metric.startsWith("message");
     }
@@ -108,9 +109,8 @@ public record ActorsAlone(Bindings bindings, Vocabulary vocabulary, Problems pro
                         .formatted(what));
     }
 
-    /// What each version of the format means by a protocol of which nothing is said. One that is
-    /// written out is of the newest version, with what it meant. Few scenarios are compared with
-    /// it.
+    /// The default protocol of each format version, expressed in the newest version. Initialized
+    /// lazily, because few scenarios need it.
     private static final class Standard {
         static final List<Mapping> PROTOCOLS =
                 FormerDefaults.VERSIONS.stream().map(Standard::of).toList();

@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What the checks of a scenario have in common: they look at what has been understood, even if it
-/// is not everything, and add what is wrong to the problems of the file.
+/// The base class of the scenario validators. A validator inspects the values that were parsed
+/// successfully, even if other parts of the file are invalid, and adds its errors, with their
+/// source positions, to the shared list of problems.
 abstract class Checks {
 
     static final String COORDINATOR = Topology.COORDINATOR.name();
 
-    /// What may be a class that is no part of this program.
+    /// The kinds of names that may refer to a custom class, with the interface it must implement.
     private static final Map<String, Class<?>> OWN =
             Map.of(
                     "goal", OwnGoal.class,

@@ -11,7 +11,9 @@ import io.faultline.scenario.format.Problems;
 
 import java.time.Duration;
 
-/// Checks that the clients of a scenario fit its programs and phases, and can start.
+/// Validates the `clients` section of a scenario: client names and target hosts must fit the
+/// programs, JSONPath selectors must parse, driver libraries must be available, and the verify
+/// phase must be long enough for the final reads.
 final class ClientChecks extends Checks {
 
     private static final Duration SHORTEST_VERIFY = Duration.ofSeconds(1);

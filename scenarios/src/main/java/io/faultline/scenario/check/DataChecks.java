@@ -23,7 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether the buckets and keys that a scenario asks for are there, and cared for in one way.
+/// Validates the data settings of a scenario: the buckets and keys that it refers to must exist,
+/// and its migration, failover and replication settings must not conflict.
 final class DataChecks extends Checks {
 
     /// How long a replica may be missing by default.
@@ -42,7 +43,7 @@ final class DataChecks extends Checks {
         checkReplication();
     }
 
-    /// Buckets are named by their numbers, where there are any.
+    /// Patterns over bucket events must refer to existing buckets.
     private void checkBuckets() {
         var buckets = bindings.at("topology", Topology.class).map(it -> it.value().buckets());
         for (Binding<?> found : bindings.all(Pattern.class)) {
@@ -64,7 +65,7 @@ final class DataChecks extends Checks {
         }
     }
 
-    /// Partitions hand over what there is, and only if they do so at all.
+    /// Migration requires buckets, and a scripted handover requires migration.
     private void checkMigration() {
         var topology = bindings.at("topology", Topology.class);
         if (topology.isEmpty()) {
@@ -94,8 +95,8 @@ final class DataChecks extends Checks {
         }
     }
 
-    /// What is said of replicas for a controller that there is no longer. What a written scenario
-    /// says by default is fine.
+    /// Rejects replica settings that have no effect with migration. The default value is accepted,
+    /// because generated scenario files spell it out.
     private void checkReplicas() {
         for (var name : List.of("lag", "rebuildAfter")) {
             bindings.at("topology.buckets." + name, Duration.class)
@@ -110,7 +111,7 @@ final class DataChecks extends Checks {
         }
     }
 
-    /// Buckets come back as a whole.
+    /// Buckets are always recovered whole, so no other recovery scope is allowed.
     private void checkScope() {
         var topology = bindings.at("topology", Topology.class);
         bindings.at("protocol.recovery.scope", Scope.class)
@@ -123,7 +124,7 @@ final class DataChecks extends Checks {
                                         + " topology.buckets"));
     }
 
-    /// Standbys are those that have replicas.
+    /// Failover requires replicas to act as standbys.
     private void checkFailover() {
         var failover = bindings.at("protocol.recovery.strategy", Failover.class);
         var topology = bindings.at("topology", Topology.class);
@@ -138,7 +139,8 @@ final class DataChecks extends Checks {
         }
     }
 
-    /// Clients write and read the keys that there are.
+    /// There must be enough nodes for the replicas, and scripted reads and writes must use existing
+    /// keys.
     private void checkReplication() {
         var topology = bindings.at("topology", Topology.class);
         if (topology.isEmpty() || bindings.at("protocol", Protocol.class).isEmpty()) {

@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Whether what a scenario expects has a name that is known, and can be seen in its runs.
+/// Validates the `expect` section of a scenario: every invariant, guarantee, milestone and goal
+/// must have a known name, and must be observable with the scenario's settings.
 final class ExpectationChecks extends Checks {
 
     private static final Set<Class<?>> OF_MESSAGES =
@@ -77,9 +78,9 @@ final class ExpectationChecks extends Checks {
         }
     }
 
-    /// What holds in every run can neither be broken nor tolerated.
+    /// Only guarantees can be listed as broken or tolerated; built-in invariants always hold.
     ///
-    /// @param others what else may be named
+    /// @param others further names that are allowed
     private void checkPromises(String path, Set<String> others) {
         for (var name : below(path)) {
             if (others.contains(name.value())) {
@@ -117,7 +118,7 @@ final class ExpectationChecks extends Checks {
         }
     }
 
-    /// What a goal is about must be there.
+    /// The component that a goal refers to must be configured.
     private void checkNeeds() {
         for (var name : below("expect.eventually[")) {
             goal(name.value())
@@ -149,7 +150,7 @@ final class ExpectationChecks extends Checks {
         };
     }
 
-    /// What is not observed can be asked for in vain, and its absence be taken for good news.
+    /// Rejects checks on messages if messages are not recorded, since they could pass vacuously.
     private void checkMessages() {
         boolean observed =
                 bindings.at("observe.messages", Boolean.class).map(Binding::value).orElse(true);

@@ -8,8 +8,8 @@ import io.faultline.scenario.format.Bindings;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Tells the metrics of programs from those of the model. A metric of the wrong kind would measure
-/// nothing, and a count of nothing would pass for zero.
+/// Checks that a metric applies to the kind of system in a scenario: real programs or the built-in
+/// model. A metric of the wrong kind would measure nothing, which a threshold would read as zero.
 public final class MetricScope {
 
     private MetricScope() {}
@@ -20,7 +20,7 @@ public final class MetricScope {
                 .anyMatch(it -> it.path().startsWith("programs."));
     }
 
-    /// Why a system does not have a metric; empty if it has.
+    /// Returns an error message if the metric does not apply to the system.
     ///
     /// @param ofPrograms whether the system consists of programs, and has no shards
     public static Optional<String> mismatch(Metric metric, boolean ofPrograms) {

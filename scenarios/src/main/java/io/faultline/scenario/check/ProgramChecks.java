@@ -20,7 +20,8 @@ import io.faultline.scenario.program.ProgramLaunch;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whether the programs of a scenario can start, and what is asked of them can be known.
+/// Validates the `programs` section of a scenario: each program's code, libraries and agents must
+/// be available, and the versions, roles and hosts that faults and expectations name must exist.
 final class ProgramChecks extends Checks {
 
     ProgramChecks(Bindings bindings, Problems problems) {
@@ -35,7 +36,7 @@ final class ProgramChecks extends Checks {
         checkSizes();
     }
 
-    /// Programs are the whole system.
+    /// Programs make up the whole system, so there can be no modelled shards.
     private void checkPrograms() {
         if (!hasPrograms()) {
             return;
@@ -156,7 +157,7 @@ final class ProgramChecks extends Checks {
         }
     }
 
-    /// The roles that faults ask for.
+    /// The roles that faults refer to must be defined.
     private void checkRoles() {
         var described =
                 below("roles.").stream()
@@ -170,7 +171,8 @@ final class ProgramChecks extends Checks {
         }
     }
 
-    /// So much is received in a run that only those sizes are observed that are asked for.
+    /// A pattern over received bytes must give a size: to keep traces small, only the requested
+    /// sizes are recorded.
     private void checkSizes() {
         for (Binding<?> found : bindings.all(Pattern.class)) {
             if (found.value() instanceof Pattern<?> pattern

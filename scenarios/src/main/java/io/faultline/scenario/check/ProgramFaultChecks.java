@@ -8,7 +8,8 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
-/// Rejects faults on sockets and name lookups in a model, where they would have no effect.
+/// Validates that socket and DNS faults appear only in scenarios with real programs. The built-in
+/// model has no connections or addresses, so these faults would have no effect there.
 final class ProgramFaultChecks extends Checks {
 
     ProgramFaultChecks(Bindings bindings, Problems problems) {

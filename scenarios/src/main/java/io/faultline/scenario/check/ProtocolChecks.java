@@ -33,7 +33,8 @@ import io.faultline.scenario.format.Problems;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whether the parts of a protocol fit together: watchers, leadership, views, handlers and peers.
+/// Validates that the parts of a scenario's `protocol` section are compatible with each other and
+/// with the script: failure detection, leadership, membership views, fault handlers and peers.
 final class ProtocolChecks extends Checks {
 
     ProtocolChecks(Bindings bindings, Problems problems) {
@@ -59,7 +60,7 @@ final class ProtocolChecks extends Checks {
         }
     }
 
-    /// No partition watches itself, so there is one watcher fewer than partitions at most.
+    /// No shard monitors itself, so there must be fewer watchers than shards.
     private void checkWatchers() {
         int partitions = size("topology.partitions");
         if (partitions < 1) {
@@ -92,7 +93,7 @@ final class ProtocolChecks extends Checks {
         }
     }
 
-    /// Some parts of a protocol live beside the coordinator, and stay there.
+    /// Some components run on the fixed coordinator, so they cannot be combined with elections.
     private void checkLeadership() {
         var leadership = bindings.at("protocol.leadership", Leadership.class);
         if (leadership.isEmpty() || leadership.get().value() instanceof Fixed) {
@@ -132,8 +133,8 @@ final class ProtocolChecks extends Checks {
                         .formatted(part));
     }
 
-    /// A protocol that goes by views needs a detector that finds them, and leadership by views
-    /// needs what the script asks of it.
+    /// View-order leadership requires the view-based detector, and script actions require the
+    /// components that they address.
     private void checkViews() {
         var views =
                 bindings.at("protocol.detector", FailureDetector.class)
@@ -170,7 +171,7 @@ final class ProtocolChecks extends Checks {
         problems.add(place, "'%s' requires %s in protocol".formatted(what, setting));
     }
 
-    /// Peers can be told only where there are any.
+    /// Script actions that address peers require `protocol.peers`.
     private void checkPeers() {
         if (bindings.at("protocol", Protocol.class).isPresent()
                 && bindings.at("protocol.peers", Peers.class).isEmpty()) {

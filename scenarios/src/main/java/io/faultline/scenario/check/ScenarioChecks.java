@@ -8,10 +8,10 @@ import io.faultline.scenario.format.Problems;
 
 import java.util.stream.Stream;
 
-/// Whether the parts of a scenario fit together: what one part refers to, another has to provide.
+/// The entry point of scenario validation: runs all validators of this package, which check
+/// references and consistency between the sections of a scenario file.
 ///
-/// Works on what has been understood, even if it is not everything, so that these complaints come
-/// together with all others.
+/// It works on partially parsed files too, so these errors are reported together with parse errors.
 public final class ScenarioChecks extends Checks {
 
     private final Vocabulary vocabulary;

@@ -10,13 +10,13 @@ import io.faultline.scenario.Scenario;
 
 import java.util.Optional;
 
-/// A crash without an end in a system in which nothing starts machines and no standby takes over
-/// for good, although the scenario expects that all is well again: a habit of `faultline/v1`, whose
-/// recoveries started them.
+/// Warns about a scenario that expects recovery from a permanent crash, although nothing restarts
+/// the node and no standby takes over. The mistake is typical of files written for `faultline/v1`,
+/// in which recoveries restarted crashed nodes.
 public final class Stranded {
     private Stranded() {}
 
-    /// What to say of it, if a scenario has it.
+    /// Returns the warning, if it applies.
     public static Optional<String> remark(Scenario scenario) {
         var protocol = scenario.protocol();
         boolean isStarted =

@@ -26,12 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Whether the metrics that have thresholds exist, with their tags and conditions.
+/// Validates the `thresholds` section of a scenario: each metric must exist for this kind of
+/// system, its tag filters (as in `{during:chaos}`) must be valid, and its conditions must parse.
 final class ThresholdChecks extends Checks {
 
     private static final int MOST_PARTITIONS = 1_000_000;
 
-    /// What stands in the path of a condition behind that of its metric.
+    /// The suffix that a condition's path adds to the path of its metric.
     private static final String CONDITION = "\\[\\d+](\\.\\w+)?$";
 
     private final Vocabulary vocabulary;
@@ -104,7 +105,7 @@ final class ThresholdChecks extends Checks {
         }
     }
 
-    /// Whether what follows a metric in braces is fine.
+    /// Validates the tag filter in braces after a metric's name, and returns whether it is valid.
     private boolean checkTags(String metric, Binding<String> written) {
         var braces = written.value().strip().substring(metric.length()).strip();
         if (braces.isEmpty()) {
@@ -165,8 +166,8 @@ final class ThresholdChecks extends Checks {
         }
     }
 
-    /// What a tag can be, ready to follow what it cannot. Of those that are numbered none is meant
-    /// by a number that is too large.
+    /// Formats the allowed values for an error message. An index that is merely out of range gets
+    /// no spelling suggestion.
     private String shown(String tag, String value, Collection<String> known) {
         var numbered =
                 switch (tag) {
@@ -217,8 +218,8 @@ final class ThresholdChecks extends Checks {
                 .orElse(List.of());
     }
 
-    /// The kinds of the faults that may take partitions out: those that the scenario plans, and, if
-    /// a seed draws more, all that there are.
+    /// Returns the values of the `fault` tag: the kinds that the scenario lists, or all kinds if it
+    /// generates random faults.
     private List<String> faults() {
         var drawn = bindings.at("swarm", Swarm.class).isPresent();
         return Stream.of(

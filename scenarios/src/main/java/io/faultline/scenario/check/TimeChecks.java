@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Whether what a scenario plans happens before its end, and faults before the system is to settle.
+/// Validates the times in a scenario: scheduled events must fall within the run, faults must begin
+/// before the chaos phase ends, and durations and repetition counts must stay within limits.
 final class TimeChecks extends Checks {
 
     private static final int MOST_STRIKES = 1_000_000;
@@ -38,7 +39,7 @@ final class TimeChecks extends Checks {
         checkTimes();
     }
 
-    /// So that several of them together are less than virtual time lasts, which is 292 years.
+    /// Limits each duration so that a sum of several fits in the 292 years of virtual time.
     private void checkLengths() {
         for (var given : bindings.all(Duration.class)) {
             checkLength(given.value(), given.place());
@@ -92,8 +93,9 @@ final class TimeChecks extends Checks {
         }
     }
 
-    /// No outage may begin after chaos either, unless its failure trace is over before. When traces
-    /// begin that are repeated is not certain. Of those of one trace that do, the first is named.
+    /// Outages from a failure trace must also begin during chaos, unless the trace is cut off
+    /// earlier. Repeated traces have no fixed start and are skipped. Only the first late outage of
+    /// each trace is reported.
     private void checkOutages(Duration chaos, Duration settled) {
         var late = new LinkedHashMap<String, List<Binding<Outage>>>();
         for (var outage : bindings.all(Outage.class)) {
@@ -121,7 +123,7 @@ final class TimeChecks extends Checks {
         });
     }
 
-    /// When an outage begins, if that is certain and its trace is not over by then.
+    /// Returns the start of an outage, if it is fixed and its trace has not been cut off by then.
     private Optional<Duration> begin(String path, Outage outage) {
         return bindings.at(path + ".at", At.class)
                 .map(at -> at.value().time())
@@ -134,7 +136,7 @@ final class TimeChecks extends Checks {
                 .map(outage.down()::plus);
     }
 
-    /// What repeats strikes at least once, if that can be said, and not without end.
+    /// A periodic fault must fire at least once, and no repeating fault may fire too often.
     private void checkRepeats(Duration chaos) {
         for (var every : bindings.all(Every.class)) {
             var window = window(every, chaos);
@@ -153,7 +155,7 @@ final class TimeChecks extends Checks {
         }
     }
 
-    /// How long a fault that repeats may strike.
+    /// Returns the length of the window in which a repeating fault can be injected.
     private Duration window(Binding<?> schedule, Duration chaos) {
         var path = schedule.path();
         return bindings.at(path.substring(0, path.lastIndexOf('.')) + ".within", Span.class)
@@ -189,7 +191,7 @@ final class TimeChecks extends Checks {
                 .formatted(Durations.print(time), Durations.print(end));
     }
 
-    /// No fault may begin when the run is to settle down.
+    /// No fault may begin in the quiet or verify phase.
     private void checkBegin(Duration begin, Duration chaos, Duration settled, Place place) {
         boolean isLate = begin.compareTo(chaos) >= 0;
         if (isLate && settled.isPositive() && begin.compareTo(chaos.plus(settled)) <= 0) {

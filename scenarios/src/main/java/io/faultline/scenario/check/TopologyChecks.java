@@ -17,7 +17,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whether partitions, nodes, regions, zones and racks that a scenario names are there.
+/// Validates that every shard, node, region, zone and rack that a scenario names exists in its
+/// topology, and that its fault budget allows at least one shard to be unavailable.
 final class TopologyChecks extends Checks {
 
     TopologyChecks(Bindings bindings, Problems problems) {
@@ -62,7 +63,7 @@ final class TopologyChecks extends Checks {
         near.add(COORDINATOR);
         var said = new HashSet<String>();
         for (var node : bindings.all(NodeId.class)) {
-            // Of the hosts of a file that are more than the nodes, one is enough.
+            // If an input file has more hosts than there are nodes, report that only once.
             boolean isHost = !node.place().note().isEmpty();
             if (isNode(node.value().name(), nodes)) {
                 continue;
@@ -76,7 +77,7 @@ final class TopologyChecks extends Checks {
         }
     }
 
-    /// Nodes that have names of their own.
+    /// Checks references to nodes that have custom names.
     private void checkNodes(List<String> names) {
         for (var node : bindings.all(NodeId.class)) {
             if (!names.contains(node.value().name()) && !node.value().name().equals(COORDINATOR)) {
@@ -116,7 +117,7 @@ final class TopologyChecks extends Checks {
         }
     }
 
-    /// The domains that faults name.
+    /// Checks the failure domains that faults and budgets name.
     private void checkSelectors(Topology topology) {
         checkDomains("region", topology.regionNames());
         checkDomains("zone", topology.zoneNames());
@@ -154,7 +155,7 @@ final class TopologyChecks extends Checks {
                                 known));
     }
 
-    /// Where clients are.
+    /// Checks the locations of the workload's clients.
     private void checkClients(Topology topology) {
         var known =
                 Stream.of(
@@ -171,7 +172,7 @@ final class TopologyChecks extends Checks {
         }
     }
 
-    /// Numbered names are many and say little.
+    /// Abbreviates a long list to its first and last names.
     private static String listed(List<String> names) {
         return names.size() > 20 ? names.getFirst() + " … " + names.getLast() : Names.listed(names);
     }
@@ -190,7 +191,7 @@ final class TopologyChecks extends Checks {
                 .toList();
     }
 
-    /// A budget that forbids whatever takes partitions out would make nothing of a scenario.
+    /// Rejects a budget that allows no unavailable shard, since it would skip every outage.
     private void checkBudget() {
         int partitions = size("topology.partitions");
         for (var budget : bindings.all(Budget.class)) {

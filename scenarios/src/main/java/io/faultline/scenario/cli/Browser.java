@@ -6,20 +6,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Shows a page to the user.
+/// Opens an HTML report or a URL in the user's web browser.
 @FunctionalInterface
 interface Browser {
 
     /// Opens a page.
     ///
-    /// @param page the whole path of its file, or its address
-    /// @return whether there was a way to
+    /// @param page an absolute file path or a URL
+    /// @return whether a browser could be launched
     boolean open(String page);
 
-    /// The browser that the user has chosen for this system.
+    /// Launches the operating system's default browser.
     ///
-    /// @param system the name of the operating system, as Java has it
-    /// @param environment the variables of the environment, which say whether there is a desktop
+    /// @param system the value of the `os.name` property
+    /// @param environment the environment variables, which show whether there is a desktop
     record OfSystem(String system, Map<String, String> environment) implements Browser {
 
         private static final int SECONDS = 2;
@@ -50,7 +50,7 @@ interface Browser {
                                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                                 .start();
-                // Some go on for as long as the browser is open; those that fail end at once.
+                // Some launchers run as long as the browser; those that fail exit at once.
                 return !process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() == 0;
             } catch (IOException _) {
                 return false; // There is no such program.

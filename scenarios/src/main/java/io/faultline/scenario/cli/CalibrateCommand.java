@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `faultline calibrate`: what was measured beside what is predicted.
+/// Implements `faultline calibrate`, which tests whether latencies measured in a real system match
+/// those that a scenario predicts, and suggests timeouts that would explain a difference.
 @Command(
         name = "calibrate",
         description = {
@@ -192,7 +193,7 @@ final class CalibrateCommand implements Callable<Integer> {
         }
     }
 
-    /// What a scenario would say of a file is an option here.
+    /// Rewrites an error message from scenario file syntax to this command's options.
     private static String asOptions(String message) {
         return message.replaceFirst(
                         "as in empirical\\(FILE,\\w+,column=(.*?)\\)", "as in --column '$1'")

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// An `SstFileWriter`, with its native methods.
+/// Implements the native methods of RocksDB's `SstFileWriter` in Java, for the simulated RocksDB.
+/// It buffers keys, which must be added in ascending order, and writes them as one table file on
+/// `finish`.
 final class TableWriter {
 
     private final Comparator<byte[]> order;

@@ -4,14 +4,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
-/// A `Statistics` object, with its native methods. It counts keys and bytes read and written, and
-/// syncs of the log; other tickers and all histograms are 0.
+/// Implements the native methods of RocksDB's `Statistics` in Java, for the simulated RocksDB. It
+/// counts keys and bytes read and written, and syncs of the log; other tickers and all histograms
+/// are 0.
 final class TickerCounts {
 
     /// `StatsLevel.EXCEPT_DETAILED_TIMERS`.
     private static final byte DEFAULT_LEVEL = 0;
 
-    /// By the name of the `TickerType`, whose numbers differ between versions.
+    /// Keyed by the name of the `TickerType`, whose numbers differ between versions.
     private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
 
     private volatile long level = DEFAULT_LEVEL;

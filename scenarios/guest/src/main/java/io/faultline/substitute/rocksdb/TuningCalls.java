@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// The native methods of objects that only hold settings. They remember what is set, and measure
-/// nothing. A setting affects only speed or memory use, or else a feature that is refused when it
-/// is used, such as transactions.
+/// Stubs the native methods of RocksDB classes that only hold settings, such as caches, filters and
+/// rate limiters. Getters return the value that was set, and nothing else happens: each setting
+/// affects only speed or memory use, or a feature that is rejected on use, such as transactions.
 final class TuningCalls {
 
     /// `PlainTableConfig` is not among them, because its tables cannot be iterated backwards.

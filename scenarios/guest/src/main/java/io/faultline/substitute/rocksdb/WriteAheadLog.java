@@ -5,7 +5,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// One file of the write-ahead log.
+/// One write-ahead log file of the simulated RocksDB. As in RocksDB, a write batch is first
+/// buffered in the process, then flushed to the operating system, and durable only after a sync.
 final class WriteAheadLog {
 
     /// RocksDB's `writable_file_max_buffer_size`.
