@@ -14,14 +14,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/// The parts that pages about many runs are made of, in the style of the page about one.
+/// Building blocks (banner, fact list, copyable commands, small bar charts) of the HTML reports
+/// that cover many runs, in the same style as the report of a single run.
 public final class CampaignHtml {
 
     private static final int SHADES = 6;
 
     private CampaignHtml() {}
 
-    /// A page that is one file and fetches nothing.
+    /// Renders a self-contained document.
     public static String page(String title, Consumer<Html> main) {
         return Html.page(
                 title + " – Faultline",
@@ -31,10 +32,10 @@ public final class CampaignHtml {
                 main);
     }
 
-    /// A page that may be about something that goes on: then it is loaded again every few seconds,
-    /// until the page of what came of it takes its place.
+    /// Renders a document that, while its campaign is in progress, reloads itself every few seconds
+    /// until the final report replaces it.
     ///
-    /// @param howFar how far it is, if it goes on
+    /// @param howFar the progress; empty once the campaign has finished
     public static String page(String title, Optional<String> howFar, Consumer<Html> main) {
         return howFar.isEmpty()
                 ? page(title, main)
@@ -45,20 +46,20 @@ public final class CampaignHtml {
                         main);
     }
 
-    /// What a page says first.
+    /// The headline of a report.
     ///
     /// @param tone `held`, `violated`, `inconclusive` or `neutral`
-    /// @param mark a sign for it, which is not read aloud
-    /// @param about what kind of page it is
-    /// @param word the answer
-    /// @param name what it is about
-    /// @param sentence what the answer means
+    /// @param mark a symbol for the tone, hidden from screen readers
+    /// @param about the kind of report
+    /// @param word the result
+    /// @param name the subject of the report
+    /// @param sentence an explanation of the result
     public record Banner(
             String tone, char mark, String about, String word, String name, String sentence) {
 
-        /// That of something that goes on.
+        /// The banner of a campaign in progress.
         ///
-        /// @param howFar how far it is
+        /// @param howFar the progress
         public static Banner unfinished(String about, String name, String howFar) {
             return new Banner(
                     "neutral",
@@ -69,9 +70,7 @@ public final class CampaignHtml {
                     howFar + ". This report shows the results so far and refreshes automatically.");
         }
 
-        /// Writes it.
-        ///
-        /// @param counts numbers beside it, by what they count
+        /// @param counts numbers to show beside the headline, by label
         public void write(SequencedMap<String, Long> counts, Html html) {
             html.raw("<header class=\"banner " + tone + "\">\n");
             html.raw("<div class=\"mark\" aria-hidden=\"true\">" + mark + "</div>");
@@ -98,7 +97,7 @@ public final class CampaignHtml {
         }
     }
 
-    /// Short facts, each in a line of its own.
+    /// Writes a list of short facts, one per line.
     public static void facts(SequencedMap<String, String> facts, Html html) {
         html.raw("<dl class=\"facts\">");
         facts.forEach((name, value) -> {
@@ -110,14 +109,14 @@ public final class CampaignHtml {
         html.raw("</dl>\n");
     }
 
-    /// The picture of a system that has yet to run.
+    /// Writes the cluster diagram of a system that has not run yet.
     public static void cluster(ClusterMap map, Html html) {
         new ClusterCard(map, new Instants(false)).write(html);
     }
 
-    /// What figures mean, for those who open it.
+    /// Writes a collapsed list of metric definitions.
     ///
-    /// @param figures names of metrics, with statistics and tags or without
+    /// @param figures metric names, with or without statistics and tags
     public static void meanings(Collection<String> figures, Html html) {
         var keys = figures.stream().map(name -> name.replaceFirst("[{ ].*", "")).toList();
         var metrics = Metric.all().stream().filter(it -> keys.contains(it.key())).toList();
@@ -133,15 +132,15 @@ public final class CampaignHtml {
         }
     }
 
-    /// A heading.
+    /// Writes a section heading.
     public static void section(String title, Html html) {
         html.element("h2", title);
         html.raw("\n");
     }
 
-    /// A command that can be copied.
+    /// Writes a command with a copy button.
     ///
-    /// @param what what it does, in a word
+    /// @param what a one-word label
     public static void command(String what, String command, Html html) {
         html.raw("<div class=\"command\">");
         html.write("<span class=\"what\">%s</span>", what);
@@ -150,9 +149,9 @@ public final class CampaignHtml {
         html.raw("</div>\n");
     }
 
-    /// A text of several lines that can be copied.
+    /// Writes a multi-line text with a copy button.
     ///
-    /// @param what what it is
+    /// @param what the label of the text
     public static void text(String what, String text, Html html) {
         html.raw("<div class=\"text\">");
         html.element("pre", text);
@@ -166,21 +165,21 @@ public final class CampaignHtml {
         html.raw("\">Copy</button>");
     }
 
-    /// The class of a cell that is the darker the greater a share is.
+    /// The CSS class of a heat map cell: the larger the fraction, the darker the cell.
     ///
     /// @param share in [0, 1]
     public static String shade(double share) {
         return "h-" + Math.clamp(1 + (int) (share * SHADES), 1, SHADES);
     }
 
-    /// How often there is what, from the least on the left to the most on the right.
+    /// Writes a small histogram, with the lowest bin on the left.
     public static void distribution(long[] counts, Html html) {
         long most = Math.max(1, Arrays.stream(counts).max().orElse(0));
         html.raw("<svg class=\"spread\" viewBox=\"0 0 " + counts.length + " 100\"");
         html.raw(" preserveAspectRatio=\"none\" aria-hidden=\"true\">");
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] > 0) {
-                // What is rare can be seen, too.
+                // A minimum height keeps rare values visible.
                 long height = Math.max(8, 100 * counts[i] / most);
                 html.raw("<rect class=\"f-curve-4\" x=\"" + i + "\" y=\"" + (100 - height));
                 html.raw("\" width=\"1\" height=\"" + height + "\"/>");
@@ -189,7 +188,7 @@ public final class CampaignHtml {
         html.raw("</svg>");
     }
 
-    /// A bar that takes up a share of its cell.
+    /// Writes a bar that fills a fraction of its cell.
     ///
     /// @param share in [0, 1]
     public static void bar(double share, Html html) {

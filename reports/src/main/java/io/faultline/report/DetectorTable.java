@@ -19,17 +19,18 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// `detector.csv`: how well each controller judges each partition that had a fault or was
-/// suspected, and all together.
+/// Writes `detector.csv`, the failure detector's quality of service (detection time, false
+/// positives, accuracy) for each controller: one row per shard that had a fault or was suspected,
+/// and one for all shards together.
 ///
-/// What a cell does not know is empty. Times are in seconds.
+/// Unknown values are empty cells. Times are in seconds.
 public record DetectorTable() implements Report {
 
     private static final String ALL = "all";
     private static final String IN_CHARGE = "in-charge";
     private static final double SECOND = 1e9;
 
-    /// What is sent to find failures.
+    /// The kinds of message that failure detection sends.
     private static final Set<MessageKind> MESSAGES =
             EnumSet.of(
                     MessageKind.HEARTBEAT,

@@ -20,18 +20,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Writes the lines of the [EventLog].
+/// Serialises a trace for the [EventLog], as one JSON object per line.
 ///
-/// Most of a line is names that other lines have, too. [RecordJson] encodes each of them once, and
-/// a line is put together from these pieces and its numbers.
+/// Most of a line consists of names that recur in other lines. For speed, [RecordJson] encodes each
+/// name once, and lines are assembled from the cached bytes and their numbers.
 final class EventLines {
 
     private static final int BUFFER = 1 << 16;
 
-    /// The most bytes that a whole number takes.
+    /// The maximum length of a `long` in decimal.
     private static final int NUMBER = 20;
 
-    /// So many names are kept encoded. Actors and partitions of larger systems are encoded anew.
+    /// The capacity of the name cache. Further names are encoded each time.
     private static final int MOST_NAMES = 1 << 18;
 
     private static final byte[] INDEX = ascii("{\"i\":");
@@ -52,7 +52,7 @@ final class EventLines {
     private final Map<Object, byte[]> names = new HashMap<>(); // looked up, never iterated
     private final Map<Class<?>, Shape> shapes = new HashMap<>(); // looked up, never iterated
 
-    /// What all lines of one kind of observation have.
+    /// The encoded kind and keys that all lines of one observation type share.
     private final class Shape {
         private final byte[] kind;
         private final Accessor[] components;

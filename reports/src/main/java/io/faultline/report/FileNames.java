@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Gives files names that are made of texts of users, in one folder. A text that every common file
-/// system takes as a name stays as it is. Any other, and one that differs from an earlier one only
-/// in upper and lower case, is made to fit and gets a number of its own, which it always has.
+/// Turns user-supplied text into portable file names that are unique within one directory. Text
+/// that every common file system accepts is unchanged. Other text, and text that differs from an
+/// earlier name only in case, is sanitised and gets a stable hash suffix.
 final class FileNames {
 
     private static final Pattern UNFIT = Pattern.compile("[^ -~]|[/\\\\:*?\"<>|]");
@@ -15,7 +15,7 @@ final class FileNames {
 
     private final Set<String> taken = new HashSet<>();
 
-    /// The name of a file, which still lacks its ending.
+    /// The file name for a text, without an extension.
     String of(String text) {
         var fit = UNFIT.matcher(text).replaceAll("_");
         var name = fit.substring(0, Math.min(fit.length(), MOST_CHARACTERS));

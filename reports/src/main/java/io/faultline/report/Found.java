@@ -21,17 +21,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
-/// What went wrong in a run without its scenario saying anything of it: a diagnosis, or a promise
-/// that was broken. It does not count against the run.
+/// A problem found in a run that the scenario has no expectation about: a diagnosed failure mode or
+/// a violated invariant. It is reported, but does not fail the run.
 ///
-/// @param name that of the diagnosis, with its variety, or of the promise
-/// @param harm what it does to those who use the system
+/// @param name the name of the diagnosis, with its subtype, or of the invariant
+/// @param harm its severity for the system's users
 /// @param from when it began, or was first seen
-/// @param to when it was over
+/// @param to when it ended
 /// @param sentence what happened, without a full stop
-/// @param check the check that forbids it; nothing if it cannot be forbidden
-/// @param witness the index in the trace of the observation that shows it first
-/// @param accepts what a scenario says that takes it as it is
+/// @param check the check that would forbid it; empty if it cannot be forbidden
+/// @param witness the trace index of the first observation that shows it
+/// @param accepts the YAML with which a scenario tolerates it
 public record Found(
         String name,
         Harm harm,
@@ -44,18 +44,18 @@ public record Found(
 
     private static final String OUTAGE = new Outage().name();
 
-    /// The worst first, and of those the longest. An outage follows what may explain it.
+    /// Most severe first, then longest first. An outage follows the findings that may explain it.
     private static final Comparator<Found> WORST =
             Comparator.comparing(Found::harm)
                     .thenComparing(found -> found.name.equals(OUTAGE))
                     .thenComparing(found -> -found.to.since(found.from).toNanos())
                     .thenComparing(Found::from);
 
-    /// What was found in a run, the worst for its users first.
+    /// The unexpected findings of a run, most severe first.
     ///
-    /// @param findings what was diagnosed
-    /// @param isSpokenOf whether the scenario says something of a finding
-    /// @param breaches promises that were broken, and that the scenario does not name
+    /// @param findings the results of the diagnoses
+    /// @param isSpokenOf whether the scenario has an expectation about a finding
+    /// @param breaches violated invariants that the scenario does not name
     /// @param end when the run ended
     public static List<Found> of(
             List<Finding> findings,
@@ -75,7 +75,7 @@ public record Found(
         return List.copyOf(found);
     }
 
-    /// Findings with the same label, told as the longest of them.
+    /// Merges findings with the same label into one that describes the longest.
     private static Found of(List<Finding> same, SimTime end) {
         var worst = same.stream().max(Comparator.comparing(Finding::length)).orElseThrow();
         var kind = Diagnosis.named(worst.diagnosis()).orElseThrow();
@@ -99,9 +99,9 @@ public record Found(
                 worst.witness());
     }
 
-    /// A promise that was broken.
+    /// A violated invariant.
     ///
-    /// @param judgement what became of it
+    /// @param judgement the result of its check
     public static Found of(String promise, Harm harm, Judgement judgement, Trace trace) {
         var at = trace.get(judgement.witness().orElseThrow()).time();
         return new Found(
@@ -115,7 +115,7 @@ public record Found(
                 judgement.witness().getAsInt());
     }
 
-    /// What a scenario says that wants it not to happen; nothing if it cannot be forbidden.
+    /// The YAML with which a scenario forbids this finding; empty if it cannot be forbidden.
     public Optional<String> asks() {
         return check.map(
                 id -> (id.kind() == CheckKind.NEVER ? "never: " : "always: ") + listOf(id.key()));
@@ -126,7 +126,7 @@ public record Found(
         return label.contains("{") ? "[\"" + label + "\"]" : "[" + label + "]";
     }
 
-    /// What becomes of a run in which it must not be; nothing if it cannot be forbidden.
+    /// The check result if the scenario forbade this finding; empty if it cannot be forbidden.
     public Optional<Judgement> forbidden() {
         var diagnosis = Diagnosis.named(name);
         return check.map(id ->

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What the names of expectations, findings and metrics mean, in a sentence.
+/// The glossary of the HTML report: looks up the one-sentence definition of an expectation, finding
+/// or metric by name, and renders the name so that a click reveals the definition.
 ///
-/// @param others definitions by their names, beside those of metrics, findings and occurrences
+/// @param others definitions by name, in addition to the built-in metrics, findings and occurrences
 record Meaning(Map<String, String> others) {
 
     private static final Pattern NAME = Pattern.compile("([a-z][a-z0-9.-]*).*");
@@ -37,8 +38,8 @@ record Meaning(Map<String, String> others) {
         }
     }
 
-    /// Of a name such as `quorum-lost`, `recovery.latency p99<10s` or `quorum-loss{permanent}`;
-    /// nothing if it is none of ours.
+    /// The definition of a name such as `quorum-lost`, `recovery.latency p99<10s` or
+    /// `quorum-loss{permanent}`; empty if the name is unknown.
     Optional<String> of(String name) {
         var matcher = NAME.matcher(name);
         return matcher.matches()
@@ -48,7 +49,7 @@ record Meaning(Map<String, String> others) {
                 : Optional.empty();
     }
 
-    /// Writes a name, which says what it means when it is opened.
+    /// Writes a name that expands to its definition.
     void write(String name, Html html) {
         write(name, of(name), html);
     }

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What was measured in a run, on its page: latencies and counts, each with its meaning behind its
-/// name. Those that say nothing are folded away.
+/// Renders the metrics section of a run's HTML report: a table of latencies and a list of counts.
+/// Each name expands to its definition; metrics that are zero or have no samples are collapsed.
 final class Measured {
 
     private static final List<String> STATISTICS =
             List.of("min", "mean", "p50", "p90", "p99", "p99.9", "max");
 
-    /// What a count says of which there was none.
+    /// The formatted values that mean zero or not measured.
     private static final Set<String> NONE = Set.of("0", "0 %", "–");
 
     private final Result result;
@@ -154,7 +154,7 @@ final class Measured {
         };
     }
 
-    /// A name, and a value if it has one, which say what they mean when they are opened.
+    /// Writes a name and its value, if any, that expand to the metric's definition.
     private void meaning(String name, String value) {
         html.write("<details><summary><code>%s</code>", name);
         if (!value.isEmpty()) {

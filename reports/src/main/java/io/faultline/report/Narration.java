@@ -16,17 +16,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// An observation in a sentence, for people: its [Sentence], or what it says itself.
+/// A human-readable sentence that describes one observation of a trace, for event lists and logs.
+/// The text comes from the observation's [Sentence] template, or else from its `toString()`.
 ///
-/// @param topic what it is about
-/// @param sentence written when it is asked for
+/// @param topic the category of the observation
+/// @param sentence builds the text lazily
 public record Narration(Topic topic, Supplier<String> sentence) {
 
-    /// How lines of logs begin that are of no interest to most, and those of stack traces.
+    /// Matches log lines of a low level, and the indented lines of stack traces.
     private static final Pattern MINOR =
             Pattern.compile("^\\s|\\b(TRACE|DEBUG|INFO|FINE(ST|R)?|CONFIG)\\b");
 
-    /// The sentence; nothing if the observation is not worth one.
+    /// The narration of an observation; empty if it is too minor to list.
     public static Optional<Narration> of(Observation observation) {
         return switch (observation) {
             case Aside(var what) ->
@@ -43,7 +44,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
         };
     }
 
-    /// The same for a log of the run, which has every line that programs print.
+    /// The narration for a run's log, which also includes every line that programs print.
     public static Optional<Narration> inLog(Observation observation) {
         return of(observation)
                 .or(() ->
@@ -52,7 +53,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
                                 .map(Narration::other));
     }
 
-    /// The entries of a trace that may be worth a sentence. Most are of kinds that never are.
+    /// The entries of a trace that may have a narration. Most kinds never have one.
     public static Iterable<Trace.Entry> candidates(Trace trace) {
         return trace.from(
                 0,

@@ -12,7 +12,8 @@ import io.faultline.report.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
 
-/// The [HtmlReport] of a run of programs, which stays under 5 MB.
+/// Assembles the [HtmlReport] for a run of real programs, truncating excerpts and stack traces to
+/// keep the file under 5 MB.
 final class ProgramReport {
 
     /// Leaves room for styles and scripts.

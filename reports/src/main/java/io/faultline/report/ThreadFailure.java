@@ -15,13 +15,14 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// The uncaught exceptions, failed assertions or lock cycles of one program that have the same type
-/// and origin, as the summary, the HTML report and the JSON show them.
+/// A group of uncaught exceptions, failed assertions or deadlocks in one simulated program that
+/// have the same type and stack frames. Renders itself for the terminal summary, the HTML report
+/// and the JSON result.
 ///
-/// @param first the earliest of them
-/// @param threads the thread or threads of the earliest
+/// @param first the earliest failure of the group
+/// @param threads the thread or threads of the earliest failure
 /// @param lines its exception and stack trace
-/// @param count how many there are
+/// @param count the number of failures in the group
 record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int count) {
 
     /// How many frames of each exception or thread the terminal shows.
@@ -32,7 +33,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
 
     private static final int LISTED = 30;
 
-    /// Those of a run: failed assertions and lock cycles first, then in order of time.
+    /// The failures of a run: failed assertions and deadlocks first, then in order of time.
     static List<ThreadFailure> in(Trace trace) {
         var groups = new LinkedHashMap<List<String>, ThreadFailure>();
         for (var entry :

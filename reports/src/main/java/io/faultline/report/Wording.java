@@ -15,10 +15,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// The [Sentence] of a kind of observation, taken apart once.
+/// The parsed [Sentence] template of one observation type. It fills in an observation's components
+/// by reflection to produce the text of a [Narration]. Each template is parsed once and cached.
 final class Wording {
 
-    /// More partitions than these are named as ranges.
+    /// Longer lists of shards are abbreviated to ranges.
     private static final int MOST_NAMES = 12;
 
     /// `{value}`, `{value noun}`, `{value #}`, `[value?first:second]` or `[value=1?first:second]`.
@@ -49,7 +50,7 @@ final class Wording {
         this.text = text;
     }
 
-    /// What is said of an observation; nothing if that is not worth a sentence.
+    /// The narration of an observation; empty if it has no template or the template yields no text.
     static Optional<Narration> of(Object observation) {
         return of(observation.getClass())
                 .filter(it ->
@@ -57,7 +58,7 @@ final class Wording {
                 .map(it -> new Narration(it.sentence.about(), () -> it.write(observation)));
     }
 
-    /// The wording of a kind; nothing if it has no sentence.
+    /// The template of an observation type; empty if it has none.
     static Optional<Wording> of(Class<?> kind) {
         return WORDINGS.get(kind);
     }
@@ -110,7 +111,7 @@ final class Wording {
         };
     }
 
-    /// Reads a component of the record, or calls a method of its own.
+    /// An accessor for a record component or a method that the type declares.
     private static Function<Object, Object> value(Class<?> kind, String name) {
         try {
             var method = kind.getDeclaredMethod(name);
@@ -145,7 +146,7 @@ final class Wording {
         };
     }
 
-    /// How much there is of something.
+    /// The magnitude of a value, for plurals and conditions.
     private static long size(Object value) {
         return switch (value) {
             case Boolean isSo -> isSo ? 1 : 0;

@@ -11,8 +11,8 @@ import io.faultline.model.detector.ViewMember;
 
 import java.util.List;
 
-/// All members go by another view at once, as if they had agreed on it. It needs a detector that
-/// finds views.
+/// A scripted action that makes every running member install a new membership view at once, as if
+/// the members had agreed on it. Requires a failure detector that maintains membership views.
 @Definition("all members switch to a new view immediately, as if they had agreed on it")
 public record ChangeView(
         @Setting("the nodes that leave the view; non-members are ignored") List<NodeId> left,

@@ -8,7 +8,8 @@ import io.faultline.model.observation.PeerObserved.Trouble;
 
 import java.util.List;
 
-/// A peer is told that others are in trouble.
+/// A scripted action that reports to one peer that other peers have a problem of the given kind, so
+/// that the peer starts to remedy the problem.
 @Definition("a peer is notified of a problem with other peers")
 public record Incident(
         @Setting("the node that is notified") NodeId by,

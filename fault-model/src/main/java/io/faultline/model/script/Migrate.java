@@ -6,7 +6,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.cluster.PartitionId;
 
-/// A partition is asked to hand a bucket over to another.
+/// A scripted action that asks a shard to migrate a bucket of keys to another shard.
 @Definition("a shard is asked to transfer a bucket to another shard")
 public record Migrate(
         @Setting("the index of the bucket, starting at 0") int bucket,

@@ -11,8 +11,8 @@ import io.faultline.model.leadership.Proposer;
 
 import java.time.Duration;
 
-/// A member asks the committee of its view whether something shall be done. It needs leadership by
-/// views, with a committee.
+/// A scripted action that makes a member submit a proposal to the voting committee of its
+/// membership view. Requires view-based leadership with a committee.
 @Definition(
         "a member submits a proposal to the committee; if accepted, it is carried out after"
                 + " `later`")

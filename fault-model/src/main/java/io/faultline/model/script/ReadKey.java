@@ -6,7 +6,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.replication.Replica;
 
-/// A client reads a key.
+/// A scripted action that makes a client read one key of the simulated replicated store.
 @Definition("a client reads a key")
 public record ReadKey(@Setting("the index of the key, starting at 0") int key) implements Action {
 

@@ -10,8 +10,8 @@ import io.faultline.model.leadership.Registrant;
 
 import java.util.List;
 
-/// A member registers what runs on its node, in place of what did before. It needs leadership by
-/// views, with a registry.
+/// A scripted action that makes a member publish the units that run on its node to the cluster's
+/// registry, replacing its previous registration. Requires view-based leadership with a registry.
 @Definition(
         "a member registers the units that run on its node, replacing its previous registration")
 public record Register(

@@ -5,7 +5,8 @@ import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 
-/// A peer sees that another one cheats, and tells the others.
+/// A scripted action that makes one peer accuse another of cheating (Byzantine behaviour) and
+/// notify the other peers.
 @Definition("a peer catches another peer cheating and notifies the others")
 public record Strike(
         @Setting("the accusing node") NodeId by, @Setting("the accused node") NodeId against)

@@ -6,7 +6,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.replication.Replica;
 
-/// A client writes a key.
+/// A scripted action that makes a client write one key of the simulated replicated store.
 @Definition("a client writes a key")
 public record WriteKey(@Setting("the index of the key, starting at 0") int key) implements Action {
 

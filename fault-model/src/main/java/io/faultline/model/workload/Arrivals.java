@@ -2,7 +2,7 @@ package io.faultline.model.workload;
 
 import io.faultline.model.Definition;
 
-/// When the next operation arrives.
+/// The arrival process of a workload's operations: Poisson, or at fixed intervals.
 public enum Arrivals {
     @Definition("at random intervals, as a Poisson process")
     RANDOM,

@@ -5,7 +5,8 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// When clients in one place stop asking a partition that fails them, and how they try again.
+/// Settings of the [CircuitBreaker] between the clients in one location and a shard: when the
+/// breaker opens, how long it stays open, and how many trial requests close it.
 public record BreakerSettings(
         @Setting(
                         value = "the number of consecutive failures that opens the circuit breaker",

@@ -4,10 +4,10 @@ import io.faultline.model.observation.RequestObserved.BreakerState;
 
 import java.util.OptionalLong;
 
-/// Decides whether clients may ask a partition, by what became of what they asked before.
+/// A client-side circuit breaker for one shard. Consecutive failures open the breaker; after the
+/// reset time it is half-open and admits a few trial requests, which close or reopen it.
 ///
-/// It changes its state only when it is asked or told something: it is open until the first request
-/// that comes when its time is over.
+/// The breaker has no timer: it stays open until the first request after the reset time.
 final class CircuitBreaker {
 
     private final BreakerSettings settings;
@@ -26,10 +26,10 @@ final class CircuitBreaker {
         return state;
     }
 
-    /// Admits a request, or does not.
+    /// Admits or rejects a request.
     ///
     /// @param now in nanoseconds
-    /// @return the period in which it is admitted, for [#ended]; nothing if it is rejected
+    /// @return the number of the current state period, for [#ended]; empty if rejected
     OptionalLong admit(long now) {
         if (state == BreakerState.OPEN && now - openedAt >= settings.reset().toNanos()) {
             become(BreakerState.HALF_OPEN);
@@ -47,8 +47,7 @@ final class CircuitBreaker {
         return OptionalLong.of(period);
     }
 
-    /// A request that was admitted has ended. If the state has changed since then, that says
-    /// nothing about the new one.
+    /// Records the outcome of an admitted request, unless the state has changed since its admission.
     void ended(long admittedIn, boolean isSuccess, long now) {
         if (admittedIn != period) {
             return;

@@ -7,7 +7,8 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Clients that send requests over the network, and lose patience.
+/// Settings of simulated clients that send requests over the network and time out: retries,
+/// backoff, hedging, circuit breaker and bulkhead.
 public record ClientSettings(
         @Setting(
                         value = "how long a client waits for the response to each attempt",
@@ -50,7 +51,7 @@ public record ClientSettings(
         bulkhead.ifPresent(each -> Require.atLeast(1, "bulkhead", each));
     }
 
-    /// After what time a client has an answer or has given up, whatever happens.
+    /// The longest time until a client has a response or gives up, over all attempts and backoffs.
     public Duration patience() {
         var waits =
                 backoff.map(wait ->

@@ -7,12 +7,14 @@ import io.faultline.model.cluster.Work;
 
 import java.util.OptionalLong;
 
-/// What chance has the clients of one partition in one place ask for: when, and how much.
+/// Generates the load that the clients in one location put on one shard: inter-arrival times,
+/// service times and the mix of reads and writes, each from a dedicated random stream. The rate
+/// follows the workload's schedule and scales with the number of entities that the shard holds.
 final class Demand {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /// Later than any run lasts.
+    /// A delay longer than any run.
     private static final long NEVER = Long.MAX_VALUE / 2;
 
     private final Workload workload;
@@ -21,13 +23,13 @@ final class Demand {
     private final int sources;
     private int entities;
 
-    // Random streams, from when they are needed first.
+    // Random streams, created on first use.
     private RandomStream arrivals;
     private RandomStream services;
     private RandomStream writes;
 
-    /// @param whose names its random streams
-    /// @param sources how many share the demand for a partition equally, in all places
+    /// @param whose the suffix of the random streams' names
+    /// @param sources the number of request sources, in all locations, that share the shard's load
     Demand(Workload workload, String whose, int entitiesAtStart, int sources) {
         this.workload = workload;
         this.entitiesAtStart = entitiesAtStart;
@@ -35,12 +37,12 @@ final class Demand {
         this.sources = sources;
     }
 
-    /// It is for what belongs to so many entities from now on.
+    /// Scales the rate to the given number of entities from now on.
     void follow(int entities) {
         this.entities = entities;
     }
 
-    /// How long it is until one source wants something, in nanoseconds; nothing if it never will.
+    /// The time until one source's next request, in nanoseconds; empty if there is none.
     OptionalLong untilNext() {
         long now = Kronos.currentTime();
         long from = now;
@@ -52,8 +54,8 @@ final class Demand {
                 if (next < at) {
                     return OptionalLong.of(next - now);
                 }
-                // Exponential times have no memory, so at another rate they begin anew. So do
-                // regular ones, by definition.
+                // Exponential intervals are memoryless, so sampling restarts when the rate
+                // changes. Regular intervals restart too, by definition.
                 from = at;
             }
             perSecond = change.perSecond();
@@ -79,7 +81,7 @@ final class Demand {
         };
     }
 
-    /// What the next operation takes.
+    /// Samples the service time and the kind (read or write) of the next operation.
     Work work() {
         if (services == null) {
             services = Kronos.random("workload.service/" + whose);

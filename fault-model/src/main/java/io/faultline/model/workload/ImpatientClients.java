@@ -31,11 +31,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Clients that lose patience. They send requests over the network, ask again if no answer comes in
-/// time or they are refused, and give up in the end. A circuit breaker and a bulkhead may keep them
-/// from asking at all.
+/// Simulated clients of one shard that send requests over the network with a timeout. They retry
+/// after a timeout or a rejection, optionally hedge, and give up when the retry limit or the retry
+/// budget is exhausted. A circuit breaker or a bulkhead may fail a request before it is sent.
 ///
-/// Each of their requests is answered or fails, once.
+/// Every request ends exactly once, with a response or a failure.
 @Entity
 final class ImpatientClients extends Clientele {
 
@@ -52,7 +52,7 @@ final class ImpatientClients extends Clientele {
     private final LongSupplier numbers;
     private int waiting; // requests that were sent, and wait for an answer
 
-    /// Where they are found in the network.
+    /// The clients' network endpoint.
     private final class Address extends Beside {
 
         Address(Node node) {
@@ -65,13 +65,13 @@ final class ImpatientClients extends Clientele {
         }
     }
 
-    /// Where requests come from: a user, or all users together if none waits for another.
+    /// A source of requests: one user in a closed loop, or all users together in an open loop.
     static final class Source {
         private Timer next;
         private boolean waits;
     }
 
-    /// What a client wants, until it has it or gives up.
+    /// The state of one request across its attempts, until it succeeds or fails.
     static final class Wish {
         private final long number;
         private final Source source;
@@ -85,14 +85,14 @@ final class ImpatientClients extends Clientele {
         private Timer patience;
         private Timer hedge;
 
-        /// @param work what it takes each time that the client asks
+        /// @param work supplies the work of each attempt
         private Wish(long number, Source source, Supplier<Work> work) {
             this.number = number;
             this.source = source;
             this.work = work;
         }
 
-        /// Answers to what was sent so far count no more.
+        /// Abandons the attempts sent so far; their responses will be ignored.
         private void giveUpAttempts() {
             givenUp = attempts;
             refused = 0;
@@ -111,7 +111,7 @@ final class ImpatientClients extends Clientele {
         }
     }
 
-    /// @param numbers counts the requests to the partition, wherever they come from
+    /// @param numbers generates request numbers, shared by all clients of the shard
     ImpatientClients(
             Partition partition,
             Node place,
@@ -153,7 +153,7 @@ final class ImpatientClients extends Clientele {
                                         nanos, Turn.DELIVERY.of(id), () -> this.request(source)));
     }
 
-    /// A client wants something.
+    /// Starts the next request of a source.
     public void request(Source source) {
         source.waits = settings.users().isPresent();
         request(new Wish(numbers.getAsLong(), source, demand::work));
@@ -175,7 +175,7 @@ final class ImpatientClients extends Clientele {
         }
     }
 
-    /// Whether a client may ask now. If not, it gives up at once.
+    /// Whether the bulkhead and the circuit breaker admit an attempt. If not, the request fails.
     private boolean isAdmitted(Wish wish) {
         if (settings.bulkhead().filter(most -> waiting >= most).isPresent()) {
             fail(wish, FailureCause.BULKHEAD_FULL);
@@ -232,7 +232,7 @@ final class ImpatientClients extends Clientele {
         return partition.host().network();
     }
 
-    /// No answer has come so far, and a client asks once more without giving up what it has sent.
+    /// Sends a hedged duplicate of an unanswered request; earlier attempts stay outstanding.
     public void hedge(Wish wish) {
         boolean isOnTrial = breaker.filter(b -> b.state() != BreakerState.CLOSED).isPresent();
         if (!isOnTrial && allowance.spend()) {
@@ -245,7 +245,7 @@ final class ImpatientClients extends Clientele {
         Kronos.observe(new RequestRepeated(id, wish.attempts + 1, cause));
     }
 
-    /// No answer has come in time.
+    /// Handles a timeout: retries or fails the request.
     public void timedOut(Wish wish) {
         again(wish, RepeatCause.TIMED_OUT, FailureCause.TIMED_OUT);
     }
@@ -261,7 +261,7 @@ final class ImpatientClients extends Clientele {
         }
     }
 
-    /// What a client has sent has led to an answer, or to none.
+    /// Ends the current round of attempts and reports its outcome to the circuit breaker.
     private void stopWaiting(Wish wish, boolean isAnswered) {
         wish.giveUpAttempts();
         waiting--;
@@ -272,7 +272,7 @@ final class ImpatientClients extends Clientele {
         });
     }
 
-    /// How long a client waits after so many rounds, in nanoseconds.
+    /// The backoff after the given number of rounds, in nanoseconds.
     private long wait(int rounds) {
         return settings.backoff()
                 .map(backoff ->
@@ -281,7 +281,7 @@ final class ImpatientClients extends Clientele {
                 .toNanos();
     }
 
-    /// A client has waited, and asks again.
+    /// Retries a request after its backoff.
     public void askAgain(Wish wish, RepeatCause why) {
         if (isAdmitted(wish)) {
             repeated(wish, why);
@@ -289,7 +289,7 @@ final class ImpatientClients extends Clientele {
         }
     }
 
-    /// An answer reaches the clients.
+    /// Handles a response from the shard.
     public void answered(Envelope envelope) {
         if (network().arrives(envelope)
                 && !envelope.isCopy()

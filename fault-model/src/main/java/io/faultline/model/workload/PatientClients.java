@@ -12,9 +12,9 @@ import io.faultline.model.observation.Observed.RetryAdmitted;
 
 import java.time.Duration;
 
-/// Clients that wait for ever. They are elsewhere, and go on asking while its node is paused, when
-/// what they ask for waits there, and while it is down or cut off from them, when it is lost. What
-/// they ask for is there at once.
+/// Simulated clients of one shard that never time out and whose requests arrive without network
+/// delay. They keep sending whatever the state of the shard's node: requests queue while the node
+/// is paused, and are lost while it is down or unreachable.
 @Entity
 final class PatientClients extends Clientele {
 
@@ -23,9 +23,9 @@ final class PatientClients extends Clientele {
     private final Demand demand;
     private Timer next;
 
-    /// An operation that a client wants.
+    /// An operation that a client requests.
     ///
-    /// @param since when it asked first
+    /// @param since the time of the first attempt
     record Wish(Work work, long since) {}
 
     PatientClients(Partition partition, Node place, Workload workload, Demand demand) {
@@ -54,7 +54,7 @@ final class PatientClients extends Clientele {
                                         () -> this.call()));
     }
 
-    /// A client asks for an operation.
+    /// Issues the next request.
     public void call() {
         request(new Wish(demand.work(), Kronos.currentTime()));
         scheduleNext();
@@ -65,7 +65,7 @@ final class PatientClients extends Clientele {
         request(new Wish(work, Kronos.currentTime()));
     }
 
-    /// A client that was refused asks again.
+    /// Retries a rejected request.
     public void callAgain(Wish wish) {
         request(wish);
     }
@@ -79,9 +79,9 @@ final class PatientClients extends Clientele {
         }
     }
 
-    /// The partition handles what a client asks for.
+    /// Hands a request to the shard.
     ///
-    /// @param arrived when the client asked this time
+    /// @param arrived the time of this attempt
     private void ask(Wish wish, long arrived) {
         var id = partition.id();
         if (partition.operate(wish.work(), arrived, place())) {
@@ -94,7 +94,7 @@ final class PatientClients extends Clientele {
         }
     }
 
-    /// What they observe is told in the name of whom they ask.
+    /// The shard's name, under which these clients' observations are recorded.
     @Override
     public String toString() {
         return partition.toString();

@@ -7,7 +7,7 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Clients ask at another rate from a time on.
+/// One step of a workload's schedule: the clients' request rate changes at the given time.
 public record RateChange(
         @Setting("when the new rate takes effect, measured from the start of the chaos phase")
                 Duration at,
@@ -18,7 +18,7 @@ public record RateChange(
         Require.notNegative("at", at);
     }
 
-    /// How many operations arrive in a second on average.
+    /// The mean number of operations per second.
     double perSecond() {
         return rate.map(Rate::perSecond).orElse(0.0);
     }

@@ -2,11 +2,11 @@ package io.faultline.model.workload;
 
 import java.util.Optional;
 
-/// How many repetitions clients may still send, by their [RetryBudget]. At the start they have
-/// saved up as many as they can.
+/// The token bucket that enforces a [RetryBudget]: each request adds a fraction of a token and each
+/// retry takes a whole one. The bucket starts full.
 final class RetryAllowance {
 
-    /// Shares are added up as whole numbers, so that ten tenths are one.
+    /// One token, in fixed point, so that ten tenths add up to exactly one.
     private static final long ONE = 1_000_000;
 
     private final boolean isLimited;
@@ -21,12 +21,12 @@ final class RetryAllowance {
         this.saved = most;
     }
 
-    /// There is one request more.
+    /// Credits one new request.
     void earn() {
         saved = Math.min(most, saved + share);
     }
 
-    /// Takes one repetition off, if there is any.
+    /// Takes the token for one retry, if there is one.
     boolean spend() {
         if (isLimited && saved < ONE) {
             return false;

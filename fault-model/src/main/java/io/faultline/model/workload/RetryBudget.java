@@ -5,8 +5,8 @@ import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.Shorthand;
 
-/// How often clients in one place may ask a partition again, all of them together: every request
-/// earns a share of a repetition.
+/// Settings that limit the retries of all clients in one location to a shard: every request earns a
+/// fraction of a retry, and unused retries accumulate up to a maximum.
 @Shorthand("share")
 public record RetryBudget(
         @Setting("the number of retries allowed per request") Probability share,

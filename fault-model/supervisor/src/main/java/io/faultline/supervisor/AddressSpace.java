@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The shared mappings of a process. The supervisor does not see private memory, or `munmap`; a
-/// later mapping hides an earlier one at the same address.
+/// The shared memory mappings of a supervised native process, used to identify a word of memory
+/// across processes. The supervisor does not see private memory or `munmap`; a later mapping hides
+/// an earlier one at the same address.
 final class AddressSpace {
     private final List<Region> regions = new ArrayList<>();
 
-    /// @param object what is mapped, compared by identity
-    /// @param diskKey by which the disk model knows it; negative if it does not
+    /// @param object the mapped object, compared by identity
+    /// @param diskKey the mapping's key in the disk model; negative if it has none
     record Region(long start, long length, Object object, long offset, long diskKey) {}
 
     /// Identifies a word of memory in every process that maps it.

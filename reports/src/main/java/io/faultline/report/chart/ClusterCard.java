@@ -9,8 +9,9 @@ import io.faultline.report.text.NameRanges;
 
 import java.util.List;
 
-/// The picture of a cluster on a page: how it is at the start, and when most is wrong. On the page
-/// of a run, `timeline/cluster.js` makes one of the two, which shows any instant.
+/// Renders the cluster diagram of an HTML report as two static snapshots: at the start and at the
+/// worst moment. In a run's report, `timeline/cluster.js` replaces them with one interactive view
+/// that can show any instant.
 public final class ClusterCard {
 
     private static final int MOST_NAMES = 4;

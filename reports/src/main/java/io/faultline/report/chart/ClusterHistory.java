@@ -48,10 +48,12 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Reads off a trace how it is at each spot of a [ClusterMap], and when that changes.
+/// Builds the [ClusterMap] behind a report's cluster diagram by replaying a trace. For each box of
+/// the diagram (a spot) it records every change of actual state, controller view, leadership and
+/// bucket ownership.
 final class ClusterHistory {
 
-    /// So often does a spot of a large system change at most.
+    /// In a large system, spots are updated about this many times per run at most.
     private static final int STEPS = 500;
 
     private static final int MOST_NAMES = 8;
@@ -151,7 +153,7 @@ final class ClusterHistory {
         leaders.onChange(entry -> settleAfter(entry.time()));
     }
 
-    /// @param reader says which spot is concerned, or null if none is
+    /// @param reader returns the affected spot, or null if there is none
     private <O> void on(Class<O> kind, Function<O, Integer> reader) {
         course.on(kind)
                 .then((entry, what) -> {
@@ -300,7 +302,7 @@ final class ClusterHistory {
         return new Look(tone, List.copyOf(lines));
     }
 
-    /// Says of whom something is so, by name unless it is so of all.
+    /// Adds a line for a state, naming the shards unless all of them are in that state.
     private static void add(
             List<String> lines, String word, List<PartitionId> all, List<PartitionId> those) {
         if (!those.isEmpty()) {
@@ -343,7 +345,7 @@ final class ClusterHistory {
         return new ClusterMap(all, charge, cuts, telling);
     }
 
-    /// Sides that reach all others have no letter.
+    /// Labels the sides of a network partition with letters, except fully connected sides.
     private Cut cut(Parting parting) {
         var letters = new TreeMap<Integer, String>();
         parting.closed().forEach(way -> letters.put(way.from(), ""));

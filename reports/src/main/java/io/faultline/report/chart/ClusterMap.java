@@ -16,58 +16,59 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where everything is in a system, and how it is there at each instant of a run: a node in each
-/// spot, or those of a rack, a zone or a region where there are too many.
+/// The data behind a report's cluster diagram: the location of every node, and its state at each
+/// instant of a run. Each box of the diagram (a spot) holds one node or, in a large system, the
+/// nodes of a rack, zone or region.
 ///
-/// @param spots those of a place stand together
-/// @param charge who is in charge
-/// @param cuts how the network is cut
-/// @param telling when most is wrong; nothing if nothing ever is
+/// @param spots the boxes; those of one location are adjacent
+/// @param charge the controller in charge, over time
+/// @param cuts the network partitions, over time
+/// @param telling the moment with the most unhealthy shards; empty if there never are any
 public record ClusterMap(
         List<Spot> spots,
         List<Change<String>> charge,
         List<Change<Cut>> cuts,
         Optional<SimTime> telling) {
 
-    /// A node, or several that are in one place.
+    /// One box of the diagram: a node, or several nodes in one location.
     ///
-    /// @param residents the partitions there
-    /// @param looks how it is there
+    /// @param residents the shards that they host
+    /// @param looks the displayed state, over time
     public record Spot(
             String name, Location place, List<PartitionId> residents, List<Change<Look>> looks) {}
 
-    /// What is so from an instant on, until the next change.
+    /// A value that holds from an instant until the next change.
     public record Change<T>(SimTime since, T now) {}
 
-    /// How it is at a spot.
+    /// The displayed state of a spot.
     ///
-    /// @param tone for all that is there
+    /// @param tone the overall severity
     public record Look(Tone tone, List<String> lines) {
 
-        /// It in one text.
+        /// The lines as one text.
         public String text() {
             return String.join("\n", lines);
         }
     }
 
-    /// How bad it is at a spot.
+    /// The severity of a spot's state.
     public enum Tone {
         UP,
-        /// A node that is up is suspected, or taken to be failed.
+        /// A node that is up is suspected or declared failed.
         DOUBTED,
         /// Some of several are down.
         PARTLY,
         DOWN
     }
 
-    /// How the network is cut.
+    /// The state of network connectivity.
     ///
-    /// @param sentence who does not reach whom
-    /// @param sides the side of each spot, in order; empty where it reaches all
-    /// @param closed which sides do not reach which others: `A>B`
+    /// @param sentence a human-readable description
+    /// @param sides the side of each spot, in order; empty for a fully connected spot
+    /// @param closed the blocked directions between sides, as in `A>B`
     public record Cut(String sentence, List<String> sides, List<String> closed) {}
 
-    /// How a run went; nothing if it had no partitions.
+    /// The map of a finished run; empty if it had no shards.
     public static Optional<ClusterMap> of(Result result) {
         var trace = result.reading();
         boolean membersLead = trace.has(ElectionObserved.class);
@@ -83,10 +84,10 @@ public record ClusterMap(
                                 .read(result.partings()));
     }
 
-    /// How a system starts.
+    /// The map of a system's initial state.
     ///
-    /// @param trace what is observed before anything happens
-    /// @param membersLead whether members elect a leader among them, or there is a coordinator
+    /// @param trace the observations of the system's setup
+    /// @param membersLead whether members elect a leader; otherwise there is a coordinator
     public static Optional<ClusterMap> atStart(
             Trace trace, Map<PartitionId, Location> places, boolean membersLead) {
         var spots = Spots.of(trace, places, !membersLead);
@@ -97,7 +98,7 @@ public record ClusterMap(
                                 .read(List.of()));
     }
 
-    /// What is so at an instant.
+    /// The value in effect at an instant.
     public static <T> T at(SimTime time, List<Change<T>> changes) {
         T last = changes.getFirst().now();
         for (var change : changes) {
@@ -109,9 +110,9 @@ public record ClusterMap(
         return last;
     }
 
-    /// Writes it as an object: `looks`, each a tone and a text; `spots`, each a list of times and
-    /// numbers of looks; `telling`, a time or -1; `charge` and `cuts`, lists of times and texts,
-    /// the latter with the sides of all spots and what is closed between sides.
+    /// Writes a JSON object: `looks`, each a tone and a text; `spots`, each a list of times and
+    /// indexes of looks; `telling`, a time or -1; `charge` and `cuts`, lists of times and texts,
+    /// the latter with the sides of all spots and the blocked directions.
     void write(JsonGenerator json) {
         var looks = new LinkedHashMap<Look, Integer>();
         json.writeStartObject();
@@ -149,12 +150,12 @@ public record ClusterMap(
         json.writeEndObject();
     }
 
-    /// The class of a spot in the style sheet.
+    /// The CSS class of a tone.
     public static String cssName(Tone tone) {
         return "is-" + tone.name().toLowerCase(Locale.ROOT);
     }
 
-    /// The spots of each region, and in it of each zone and rack, by the names of these.
+    /// The indexes of the spots, grouped by region name, then by zone and rack name.
     public Map<String, Map<String, List<Integer>>> byPlace() {
         var regions = new LinkedHashMap<String, Map<String, List<Integer>>>();
         boolean hasRacks =

@@ -5,13 +5,13 @@ import io.faultline.report.chart.ClusterMap.Cut;
 import io.faultline.report.chart.ClusterMap.Tone;
 import io.faultline.report.html.Html;
 
-/// The nodes of a small cluster in a ring, with the links between them. `timeline/cluster.js` draws
-/// another instant into it.
+/// Draws the nodes of a small cluster as an SVG ring, showing which links between them are cut.
+/// `timeline/cluster.js` updates the drawing to show other instants.
 ///
-/// @param map with a node for each spot
+/// @param map with one node per spot
 record ClusterRing(ClusterMap map) {
 
-    /// More nodes have too many links to see any.
+    /// With more nodes, the links are too dense to read.
     private static final int MOST = 16;
 
     private static final int MIDDLE_X = 170;
@@ -28,7 +28,7 @@ record ClusterRing(ClusterMap map) {
         var cut = ClusterMap.at(at, map.cuts());
         html.raw("<svg class=\"ring\" viewBox=\"0 0 340 280\" role=\"img\" aria-label=\"Links");
         html.raw(" between nodes; the adjacent text lists those that are cut\">");
-        // Where no style sheet is allowed, attributes are all there is.
+        // These attributes are the fallback where style sheets are blocked.
         html.raw("<g fill=\"none\" stroke=\"#93a0b0\">");
         for (int one = 0; one < size; one++) {
             for (int other = one + 1; other < size; other++) {

@@ -11,10 +11,10 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Plots the coverage of a search against the number of its runs.
+/// An SVG chart of a coverage-guided search's progress: features covered against runs executed.
 ///
-/// @param features the coverage after each run that increased it, by the number of runs
-/// @param runs the number of all runs
+/// @param features the coverage after each run that increased it, keyed by the number of runs
+/// @param runs the total number of runs
 public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
 
     private static final int WIDTH = 1040;

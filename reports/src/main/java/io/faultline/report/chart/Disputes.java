@@ -17,8 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// When it was not certain who owns a bucket that was handed over, or two partitions served it.
-/// What lasts less than a hundredth of the run is not drawn: every migration has such a moment.
+/// Computes the timeline bars for periods in which a migrating bucket's owner was in doubt, or two
+/// shards served the bucket. Periods shorter than 1 % of the run are omitted, because every
+/// migration has one.
 final class Disputes {
 
     private static final int SHORT = 100;
@@ -73,7 +74,7 @@ final class Disputes {
         open.values().forEach(from -> spans.add(new Span(from, end)));
     }
 
-    /// What overlaps is one bar.
+    /// Merges overlapping spans into one bar.
     private static void merge(String lane, List<Span> spans, SimTime end, List<Bar> bars) {
         var lasting =
                 spans.stream()

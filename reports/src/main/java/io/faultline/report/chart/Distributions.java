@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/// The cumulative histograms of two samples of times, in one plot.
+/// An SVG chart that compares the empirical cumulative distributions (CDFs) of two samples of
+/// durations, such as measured and predicted ones.
 public record Distributions(String title, Sample solid, Sample dashed) {
 
     private static final int WIDTH = 760;
@@ -27,7 +28,7 @@ public record Distributions(String title, Sample solid, Sample dashed) {
         this(title, new Sample("measured", measured), new Sample("predicted", predicted));
     }
 
-    /// The figure as a picture of its own, with a legend in it.
+    /// The chart as a standalone SVG image, including its legend.
     public String alone() {
         return FigureGraphics.alone(svg());
     }

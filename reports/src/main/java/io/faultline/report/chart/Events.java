@@ -19,19 +19,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What is said of a run event by event, small enough for a page: each event is the number of its
-/// sentence, and the numbers in it.
+/// Encodes a run's narrated events compactly for the event list of the HTML report. Each event is
+/// stored as the index of a sentence template plus the numbers that fill the template.
 ///
-/// Sentences that are said very often are left out from some event on, so that rare ones are all
-/// there, and [#leftOut] counts them.
+/// If there are too many events, the most frequent templates are cut off after a limit, so that all
+/// rare events are kept. [#leftOut] counts the omitted events.
 final class Events {
 
-    /// So many events take about 3 MB.
+    /// This many events take about 3 MB.
     private static final int MOST = 100_000;
 
     private static final int RADIX = 36;
 
-    /// Where a sentence has a number.
+    /// The placeholder for a number in a template.
     private static final char NUMBER = '\u0001';
 
     private final Trace trace;
@@ -80,7 +80,7 @@ final class Events {
         this.limit = limit();
     }
 
-    /// How often a sentence may be said, so that all together are not too many.
+    /// The per-template limit that keeps the total number of events within the maximum.
     private int limit() {
         int[] counts = sentences.stream().mapToInt(sentence -> sentence.said).sorted().toArray();
         long room = MOST;
@@ -94,7 +94,7 @@ final class Events {
         return Integer.MAX_VALUE;
     }
 
-    /// The text without its numbers, which are added to others.
+    /// Returns the text with placeholders for its numbers, and appends them to `numbers`.
     private static String split(String text, StringBuilder numbers) {
         var rest = new StringBuilder(text.length());
         boolean within = false;
@@ -112,7 +112,7 @@ final class Events {
         return rest.toString();
     }
 
-    /// How many events of each sentence are not on the page, by the sentence.
+    /// The number of omitted events, by template.
     private Map<String, Integer> leftOut() {
         var leftOut = new LinkedHashMap<String, Integer>();
         for (var sentence : sentences) {
@@ -124,15 +124,15 @@ final class Events {
         return leftOut;
     }
 
-    /// A line for each event: what its index and its time are more than those of the one before,
-    /// its sentence, its actor, how many events back its cause is or 0, and the numbers of its
-    /// sentence. All but the latter have the radix 36.
+    /// One line per event: the deltas of its index and time from the previous event, its template,
+    /// its actor, the distance back to its cause (or 0), and the numbers of its sentence. All but
+    /// the last are in base 36.
     private final class Log {
         private final StringBuilder lines = new StringBuilder();
         private final Map<String, Integer> actors = new LinkedHashMap<>();
-        // For each entry, the event that it is or that led to it, from 1, or 0.
+        // For each entry, its own event or the event that caused it, from 1; 0 if none.
         private final int[] eventOf = new int[trace.size()];
-        // For each partition that is down, the event that says so; looked up, never iterated.
+        // For each shard that is down, the event that reports it; looked up, never iterated.
         private final Map<PartitionId, Integer> downs = new HashMap<>();
         private int events;
         private int lastIndex;
@@ -152,7 +152,7 @@ final class Events {
             int index = entry.index();
             if (entry.what() instanceof StatusChanged(var id, _, var to, _)
                     && to != PartitionStatus.HEALTHY) {
-                // A detector hears nothing, and that has no cause in the trace.
+                // A detector reacts to silence, which has no cause in the trace.
                 eventOf[index] = Math.max(eventOf[index], downs.getOrDefault(id, 0));
             }
             int number = sentenceOf[index];

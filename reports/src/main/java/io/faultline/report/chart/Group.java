@@ -16,21 +16,21 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Partitions that share a row of a picture: one, or, where there are too many for a row each,
-/// those of a region and zone to which the same happened.
+/// The shards that share one row of a report's timeline. A row normally holds one shard; in a large
+/// system it holds the shards of a region and zone that went through the same states.
 ///
-/// @param name of the partition, or how many there are
-/// @param place the region, zone and rack that they share; a part of it is empty where they differ
-/// @param story what happened to them, for people
+/// @param name the shard's name, or the number of shards
+/// @param place their common region, zone and rack; a part is empty where they differ
+/// @param story a human-readable summary of what happened to them
 record Group(String name, Location place, String story, List<Health.Row> members) {
 
-    /// More partitions than this do not get a row each.
+    /// Above this number of shards, rows are shared.
     private static final int MOST_ALONE = 100;
 
     /// More rows than this do not fit a screen or two.
     private static final int MOST_ROWS = 60;
 
-    /// So many steps has the height of a bar over the length of a run.
+    /// The number of time steps at which a shared row is sampled.
     private static final int STEPS = 500;
 
     static List<Group> of(List<Health.Row> rows, SimTime end) {
@@ -73,7 +73,7 @@ record Group(String name, Location place, String story, List<Health.Row> members
                 break; // too many
             }
         }
-        // The zones of a region stay together, although partitions are dealt over them in turn.
+        // Keep a region's zones together, although shards are assigned to zones round-robin.
         return groups.entrySet().stream()
                 .sorted(
                         Comparator.comparing(
@@ -99,7 +99,7 @@ record Group(String name, Location place, String story, List<Health.Row> members
         return row.beliefs().isEmpty() && row.downs().isEmpty();
     }
 
-    /// What happened to a partition, without its times.
+    /// Summarises a shard's history, without times.
     private static String story(Health.Row row, SimTime end) {
         if (isUntroubled(row)) {
             return "unaffected";
@@ -127,12 +127,12 @@ record Group(String name, Location place, String story, List<Health.Row> members
         return members.size() == 1;
     }
 
-    /// How many members were suspected or failed, when; or only those that had failed.
+    /// The number of members that were suspected or failed (or only failed), over time.
     List<Span<Integer>> believed(boolean onlyFailed, SimTime end) {
         return shares(Health.Row::beliefs, it -> !onlyFailed || it == PartitionStatus.FAILED, end);
     }
 
-    /// How many members were really down for a reason, when.
+    /// The number of members that were actually down for the given cause, over time.
     List<Span<Integer>> down(DownCause cause, SimTime end) {
         return shares(Health.Row::downs, it -> it == cause, end);
     }

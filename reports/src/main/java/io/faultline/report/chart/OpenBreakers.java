@@ -14,15 +14,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.TreeSet;
 
-/// A time in which some clients did not ask some partitions, since their circuit breakers were open
-/// or let only few requests through.
+/// A period of a run in which at least one client circuit breaker was open or half-open, shown as a
+/// bar in the report's timeline.
 ///
-/// @param partitions those that any of them did not ask
+/// @param partitions the shards whose breakers were not closed
 record OpenBreakers(SimTime from, SimTime to, List<PartitionId> partitions) {
 
     private record Breaker(PartitionId partition, NodeId clients) {}
 
-    /// These times, which do not overlap.
+    /// The non-overlapping periods of a run.
     static List<OpenBreakers> of(Trace trace, SimTime end) {
         var spans = new ArrayList<OpenBreakers>();
         var open = new HashSet<Breaker>(); // never iterated

@@ -13,13 +13,13 @@ import io.faultline.model.observation.RequestObserved.RequestFailed;
 import java.time.Duration;
 import java.util.Arrays;
 
-/// What clients had of the system over time. Where clients are actors, their requests count, and
-/// elsewhere operations.
+/// Time series of client-visible throughput, failures and latency, for the curves in a report's
+/// timeline. It counts requests if clients are simulated as actors, and operations otherwise.
 ///
-/// @param window how long each step is
-/// @param done how many were completed or answered, in each step
-/// @param failed how many were refused, lost or given up
-/// @param median the median latency of those that were completed, in nanoseconds, or -1 if none was
+/// @param window the length of a step
+/// @param done the number completed or answered in each step
+/// @param failed the number rejected, lost or abandoned in each step
+/// @param median the median latency of completions, in nanoseconds, or -1 if there were none
 /// @param tail the 99th percentile
 record Rates(SimTime window, int[] done, int[] failed, long[] median, long[] tail) {
 
@@ -60,7 +60,7 @@ record Rates(SimTime window, int[] done, int[] failed, long[] median, long[] tai
         return new Rates(new SimTime(window), done, failed, median, tail);
     }
 
-    /// Steps of 1, 2 or 5 and zeros, of a second at least but in runs that are over soon.
+    /// A step of 1, 2 or 5 times a power of ten; at least a second, except in short runs.
     private static long window(SimTime end) {
         long least = Math.max(MILLI, end.nanos() / MOST_STEPS);
         if (end.nanos() >= LEAST_SECONDS * SECOND) {

@@ -21,21 +21,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Who led among the members, when, and by which view they went: rows above the partitions of the
-/// [HealthMap], and the numbers behind them. Where members elect no leader and have no views, there
-/// are none.
+/// The leadership rows of a report's timeline: the leader of each term, stale leaders, elections
+/// and membership views. They are drawn above the shards in the [HealthMap] and exported as CSV.
+/// Empty if members elect no leader and have no views.
 ///
-/// @param leaders whom a majority followed; none where there was no such leader
-/// @param pretenders who believed to lead while no majority followed
-/// @param elections when members were elected, or were not
-/// @param views by which they went
+/// @param leaders the periods of each leader that a majority followed, and the gaps between them
+/// @param pretenders the periods in which a member considered itself leader without a majority
+/// @param elections the won and lost elections
+/// @param views the installed membership views
 record Reigns(
         List<Reign> leaders, List<Reign> pretenders, List<Election> elections, ViewRow views) {
 
     private static final double PIXELS = 900;
     private static final double SIGN = 9;
 
-    /// The time of a leader, or without one.
+    /// A period with one leader, or with none.
     record Reign(Optional<Lead> lead, SimTime from, SimTime to) {
         String title(String does) {
             return lead.map(who -> who.node() + does + " in term " + who.term())
@@ -68,7 +68,7 @@ record Reigns(
         return leaders.isEmpty();
     }
 
-    /// What is written beside each of the rows, from top to bottom.
+    /// The row labels, from top to bottom.
     List<String> names() {
         var names = new ArrayList<String>();
         if (!leaders.isEmpty()) {
@@ -88,7 +88,7 @@ record Reigns(
 
     /// Draws the rows.
     ///
-    /// @param top where the first of them is
+    /// @param top the y coordinate of the first row
     /// @param end the right end of the axis, in seconds
     void draw(XYPlot plot, double top, double end) {
         double y = top;
@@ -127,7 +127,7 @@ record Reigns(
         double x2 = HealthMap.seconds(reign.to);
         var title = reign.title(does) + HealthMap.span(reign.from, reign.to);
         plot.addAnnotation(Mark.box(x1, x2, y + 0.14, y + 0.86, ink, 1.4, title));
-        // One may follow another at once.
+        // A separator, because one leader may follow another without a gap.
         plot.addAnnotation(Mark.line(x1, y + 0.14, x1, y + 0.86, Ink.TEXT, 1));
         reign.lead.ifPresent(who ->
                 plot.addAnnotation(
@@ -152,7 +152,7 @@ record Reigns(
         return legend;
     }
 
-    /// Lines as those of [Health#csv].
+    /// CSV lines in the format of [Health#csv].
     String csv() {
         var csv = new StringBuilder();
         leaders.forEach(reign -> reign.write(reign.lead.isEmpty() ? "truth" : "leads", csv));
@@ -205,7 +205,7 @@ record Reigns(
             }
         }
 
-        /// Who was elected, and has yet to be followed, is no pretender.
+        /// Updates the stale leaders. A new leader that is still gaining followers is not one.
         private void pretend(SimTime now) {
             leader.ifPresent(pretending::remove);
             Set<Lead> those = new HashSet<>(); // asked for members, never iterated

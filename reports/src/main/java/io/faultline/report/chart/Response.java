@@ -12,12 +12,11 @@ import java.awt.geom.Ellipse2D;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a number follows a setting: a point for each value of the setting, at equal distances, and
-/// the interval around it.
+/// An SVG line chart of a metric against the values of a swept setting. Each value has a point with
+/// an error bar; the points are equally spaced.
 ///
-/// @param title what it shows
-/// @param scale what the number measures
-/// @param points in the order of the values
+/// @param scale the unit of the metric
+/// @param points in the order of the setting's values
 public record Response(String title, Scale scale, List<Point> points) {
 
     private static final int WIDTH = 400;
@@ -29,8 +28,8 @@ public record Response(String title, Scale scale, List<Point> points) {
     /// A point of the line.
     ///
     /// @param label the value of the setting
-    /// @param mean the number
-    /// @param low the lower end of its interval; the number itself where there is none
+    /// @param mean the value of the metric
+    /// @param low the lower end of its interval; the mean if there is no interval
     /// @param high the upper end
     public record Point(String label, double mean, double low, double high) {}
 
@@ -52,7 +51,7 @@ public record Response(String title, Scale scale, List<Point> points) {
         domain.setInverted(false);
         double low = points.stream().mapToDouble(Point::low).min().orElse(0);
         double high = points.stream().mapToDouble(Point::high).max().orElse(1);
-        // An axis from 0 on is the honest one, unless all would lie at its end.
+        // Start the axis at 0, unless all points would then crowd at the top.
         double from = low > 0 && low < high / 2 ? 0 : low;
         double margin = high > from ? (high - from) * MARGIN : 1;
         var range =
@@ -71,7 +70,7 @@ public record Response(String title, Scale scale, List<Point> points) {
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 
-    /// As many values as have room beside each other.
+    /// As many axis labels as fit side by side.
     private List<Label> values() {
         int longest = points.stream().mapToInt(point -> point.label().length()).max().orElse(1);
         int room = (int) Math.max(2, (WIDTH - 60) / ((longest + 1) * LETTER));

@@ -5,19 +5,19 @@ import io.faultline.report.text.Quantity;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/// What a number measures, which says how it is written for people.
+/// The unit of a charted value (duration, fraction or count), which determines how it is formatted.
 public enum Scale {
     /// A span of time, in nanoseconds.
     TIME,
-    /// A share of all.
+    /// A fraction of a whole.
     SHARE,
-    /// How many there are, on average where it has a fraction.
+    /// A count, or a mean of counts.
     NUMBER;
 
     private static final MathContext DIGITS = new MathContext(3);
     private static final double FRACTIONS = 1000;
 
-    /// A number in this scale.
+    /// Formats a value in this unit.
     public String text(double value) {
         return switch (this) {
             case TIME -> Quantity.time(Math.round(value));
@@ -32,7 +32,7 @@ public enum Scale {
         };
     }
 
-    /// The same without zeros at its end, for labels.
+    /// Formats a value without trailing zeros, for axis labels.
     String label(double value) {
         return text(value).replaceFirst("\\.0+(?=s$)", "").replaceFirst("(\\.\\d*?)0+(?=s$)", "$1");
     }

@@ -14,16 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How the nodes of a system are dealt over the spots of a [ClusterMap].
+/// Assigns the nodes of a system to the boxes (spots) of the cluster diagram, [ClusterMap]. Each
+/// node gets its own box in a small system; a large system is grouped by rack, zone or region.
 ///
-/// @param all each with its nodes
-/// @param residents the partitions on each node
+/// @param all the boxes, each with its nodes
+/// @param residents the shards on each node
 record Spots(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
 
-    /// More nodes than these do not get a spot each.
+    /// Above this number of nodes, boxes are shared.
     static final int MOST = 60;
 
-    /// Fewer spots than these make no picture of a large system.
+    /// With fewer groups than this, each group is split into blocks.
     private static final int FEWEST = 20;
 
     /// One node or several.
@@ -34,8 +35,8 @@ record Spots(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
         }
     }
 
-    /// @param places where partitions are, if more is known than a trace says
-    /// @param hasCoordinator whether there is a node for the coordinator
+    /// @param places the locations of shards, where more is known than the trace records
+    /// @param hasCoordinator whether the coordinator has its own node
     static Spots of(Trace trace, Map<PartitionId, Location> places, boolean hasCoordinator) {
         var residents = new LinkedHashMap<NodeId, List<PartitionId>>();
         var locations = new LinkedHashMap<NodeId, Location>();
@@ -61,7 +62,7 @@ record Spots(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
         return new Spots(spots, residents);
     }
 
-    /// By the smallest domains of which there are not too many, each in blocks if there are few.
+    /// Groups by the smallest failure domain that fits, and splits into blocks if there are few.
     private static List<Spot> grouped(Map<NodeId, Location> locations) {
         var groups = List.<Spot>of();
         for (var domain : Domain.values()) {
@@ -94,7 +95,7 @@ record Spots(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
         return spots;
     }
 
-    /// What all that are in a domain have in common.
+    /// The part of a location that all nodes of a failure domain share.
     private static Location shared(Location place, Domain domain) {
         return switch (domain) {
             case RACK -> place;

@@ -24,18 +24,17 @@ import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The data of the timeline on a run's page, which `timeline.js` draws: lanes of bars, curves of
-/// what clients had of the system, findings, and events.
+/// Serialises a run as JSON for the interactive timeline of its HTML report, which the timeline
+/// scripts draw: lanes of bars, client throughput and latency curves, findings, and events.
 ///
-/// Times are nanoseconds. A bar of a partition is three numbers: its ink, its beginning and its
-/// length; that of a group has a fourth, how many members it counts. Any other bar has a text, and
-/// a title, too.
+/// Times are in nanoseconds. A shard's bar is three numbers: colour, start and length. A group's
+/// bar has a fourth, the number of members. Any other bar also has a text and a title.
 public final class Timeline {
 
-    /// More bars of faults than these are drawn as one for each fault.
+    /// Above this number of bars in a lane, each fault is drawn as a single bar.
     private static final int MOST_OUTAGES = 3_000;
 
-    /// So many partitions of groups can be looked at one by one.
+    /// The maximum number of grouped shards that can be expanded into individual rows.
     private static final int MOST_MEMBERS = 2_000;
 
     private static final int MOST_FINDINGS = 200;
@@ -64,14 +63,14 @@ public final class Timeline {
                                         Collectors.toList()));
     }
 
-    /// The data as JSON that can stand in a `script` element.
+    /// The data as JSON that is safe to embed in a `script` element.
     public static String data(Result result) {
         return data(result, ClusterMap.of(result));
     }
 
-    /// The data as JSON that can stand in a `script` element.
+    /// The data as JSON that is safe to embed in a `script` element.
     ///
-    /// @param cluster where everything is, if the run had partitions
+    /// @param cluster the cluster diagram's data, if the run had shards
     public static String data(Result result, Optional<ClusterMap> cluster) {
         var out = new ByteArrayOutputStream();
         try (var json = Json.compact(out)) {
@@ -141,7 +140,7 @@ public final class Timeline {
         json.writeEndArray();
     }
 
-    /// A bar with a text, and with what is said of it to people who point at it.
+    /// A bar with a label and a tooltip.
     private record Piece(Ink ink, SimTime from, SimTime to, String text, String title) {}
 
     private void lane(String kind, String name, List<Piece> pieces) {
@@ -160,7 +159,7 @@ public final class Timeline {
         json.writeEndObject();
     }
 
-    /// A lane, if there is anything in it.
+    /// Writes a lane unless it is empty.
     private <T> void any(String kind, String name, List<T> all, Function<T, Piece> piece) {
         if (!all.isEmpty()) {
             lane(kind, name, all.stream().map(piece).toList());
@@ -272,7 +271,7 @@ public final class Timeline {
         return new SimTime(Math.round(seconds * NANOS));
     }
 
-    /// Where expectations were first violated, if that was by one observation.
+    /// Marks the first violation of each expectation that has a witnessing observation.
     private void violations() {
         var witnessed =
                 result.verdict().judgements().stream()
@@ -289,7 +288,7 @@ public final class Timeline {
                 });
     }
 
-    /// Whether there was a quorum, as controllers believed and in truth.
+    /// The quorum lanes: the ground truth and each controller's view.
     private void quorum(Health health) {
         spans(
                 "truth",
@@ -318,7 +317,7 @@ public final class Timeline {
         spans("belief", name, Ink.FAILED, lost, "no quorum", title);
     }
 
-    /// The script draws them on each partition as well.
+    /// The script also draws these pauses on each shard's row.
     private void pauses(Health health) {
         spans(
                 "truth",
@@ -454,7 +453,7 @@ public final class Timeline {
         }
     }
 
-    /// With microseconds for nanoseconds.
+    /// Writes nanoseconds as microseconds.
     private void numbers(long... numbers) {
         for (long number : numbers) {
             json.writeNumber(number < 0 ? -1 : number / 1000);

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 
-/// What choices cost, of one thing and of another: a point for each, and a line through those that
-/// no other one beats.
+/// An SVG scatter plot of candidate configurations against two objectives, with a line through the
+/// Pareto front.
 ///
-/// @param across what is measured from left to right
-/// @param up what is measured from bottom to top
-/// @param points the choices
-/// @param bound how much there may be from left to right, if that is bounded
+/// @param across the x axis
+/// @param up the y axis
+/// @param points the candidates
+/// @param bound the goal on the x axis, if there is one
 public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble bound) {
 
     private static final int WIDTH = 1040;
@@ -33,15 +33,15 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
     private static final double MARGIN = 0.05;
     private static final double PLACES = 400;
 
-    /// The room that a name takes, as a share of the figure.
+    /// The size of a label, as a fraction of the chart.
     private static final double NAME_WIDTH = 0.05;
 
     private static final double NAME_HEIGHT = 0.04;
 
-    /// What is measured.
+    /// An axis: its metric and unit.
     public record Side(String name, Scale scale) {}
 
-    /// What a choice is.
+    /// The role of a candidate, which determines its marker.
     public enum Role {
         TRIED(Ink.WAITING, 4, "tried"),
         FRONT(Ink.CURVE_4, 7, "Pareto front"),
@@ -91,16 +91,16 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
         }
     }
 
-    /// A choice.
+    /// A candidate.
     ///
-    /// @param name what it is called in the figure; empty if it has no name there
+    /// @param name its label in the chart; empty for none
     public record Point(double across, double up, Role role, String name) {}
 
     public Tradeoff {
         points = List.copyOf(points);
     }
 
-    /// What is painted how.
+    /// The legend entries of the roles that occur.
     public List<Legend> legend() {
         return points.stream()
                 .map(Point::role)
@@ -148,7 +148,7 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
         return FigureGraphics.svg(up.name() + " against " + across.name(), plot, WIDTH, HEIGHT);
     }
 
-    /// Points that look the same are one, or ten thousand would make a large page.
+    /// Snaps a point to a grid, so that indistinguishable points merge and the file stays small.
     private static Point inPlace(Point point, double[] width, double[] height) {
         return point.role() == Role.TRIED
                 ? new Point(
@@ -164,7 +164,7 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
         return Math.rint(value / unit) * unit;
     }
 
-    /// Names beside their points, but for those that would stand on another.
+    /// Labels the points, skipping labels that would overlap.
     private void name(XYPlot plot, double[] width, double[] height) {
         var named = new ArrayList<Point>();
         points.stream()
@@ -190,7 +190,7 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
         return Math.abs(one - other) < share * (range[1] - range[0]);
     }
 
-    /// From 0 on, so that twice as far is twice as much.
+    /// An axis range that includes 0, so that distances are proportional to values.
     private double[] range(ToDoubleFunction<Point> side, OptionalDouble also) {
         double low = points.stream().mapToDouble(side).min().orElse(0);
         double high = points.stream().mapToDouble(side).max().orElse(1);
@@ -205,7 +205,7 @@ public record Tradeoff(Side across, Side up, List<Point> points, OptionalDouble 
         return Axes.steps(range[0], range[1], LINES, scale);
     }
 
-    /// Whether all choices are alike, so that there is nothing to see.
+    /// Whether all candidates coincide, so that there is nothing to plot.
     public boolean isEmpty() {
         return points.stream()
                         .map(point -> List.of(point.across(), point.up()))

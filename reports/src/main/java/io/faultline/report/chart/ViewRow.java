@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// By which view members went, when: a row of the [HealthMap], and the numbers behind it. Where
-/// there are no views, it is empty.
+/// The row of the [HealthMap] timeline that shows which membership view was installed when. Empty
+/// if the run has no membership views.
 record ViewRow(List<Span> views) {
 
-    /// The time from the first member that went by a view to the first that went by the next one.
+    /// The period from the first installation of a view to the first installation of the next.
     record Span(ViewInstalled first, SimTime from, SimTime to) {
 
         String title() {
@@ -68,7 +68,6 @@ record ViewRow(List<Span> views) {
         return views.isEmpty();
     }
 
-    /// Draws the row.
     void draw(XYPlot plot, double y) {
         for (var span : views) {
             double x1 = HealthMap.seconds(span.from);

@@ -2,11 +2,12 @@ package io.faultline.report.course;
 
 import io.faultline.kernel.Observation;
 
-/// A belief or decision of a controller whose view is not read. Readers do not take it for one of
-/// the [Authority] that they read; those that compare controllers look inside.
+/// Wraps an observation made by a controller other than the one whose view is being analysed (see
+/// [Authority]). The wrapper hides the observation from ordinary trace readers; readers that
+/// compare controllers unwrap it.
 public record Aside(Observation what) implements Observation {
 
-    /// What was observed, set aside or not.
+    /// Unwraps an observation if it is wrapped.
     public static Observation open(Observation what) {
         return what instanceof Aside(var inside) ? inside : what;
     }

@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Decides whose beliefs and decisions are read in a run. Several controllers may judge the same
-/// partitions, and mixing two views gives one that no controller has. So what the others believe
-/// and decide is set [Aside], before metrics, invariants, diagnoses, expectations or figures read
-/// the trace.
+/// Selects the controller whose view and decisions are analysed in a run. Several controllers may
+/// monitor the same shards, and mixing their views gives one that no controller has. The other
+/// controllers' observations are therefore wrapped in [Aside] before metrics, invariants,
+/// diagnoses, expectations or charts read the trace.
 ///
-/// By default the controller that holds the mandate is read: that of the latest term. Before any
-/// has taken one, it is the first controller that judges and was not announced as a handler.
+/// The default is the controller in charge, that is, the one with the latest leadership term.
+/// Before any term, it is the first controller that reports a view and is not a handler.
 ///
 /// Terms can go back when members lose their disks. The model does not let the controller of an
-/// earlier term succeed that of a later one, so it is not read, even if both have the same name.
+/// earlier term succeed a later one, so that controller is ignored, even if it has the same name.
 public final class Authority {
 
     private final Optional<String> name;
@@ -35,20 +35,20 @@ public final class Authority {
         this.holder = name.orElse(null);
     }
 
-    /// The controller that holds the mandate, whichever it is at the time.
+    /// Follows whichever controller is in charge at the time.
     public static Authority inCharge() {
         return new Authority(Optional.empty());
     }
 
-    /// The controller of that name, with or without a mandate.
+    /// Follows the named controller, whether or not it is in charge.
     public static Authority named(String name) {
         return new Authority(Optional.of(name));
     }
 
-    /// A trace as the controller in charge sees the run. Such a trace is returned as it is, and so
-    /// is one in which only one controller judges.
+    /// A trace from the viewpoint of the controller in charge. A trace that is already filtered, or
+    /// has only one controller, is returned unchanged.
     public static Trace inCharge(Trace trace) {
-        // Most runs have one controller, and most entries are none of its beliefs and decisions.
+        // Fast path: most runs have one controller, and most entries are not a controller's.
         var first = inCharge();
         for (var entry : trace.only(HandlerPlaced.class, ByAuthority.class)) {
             if (first.hear(entry) != entry.what()) {
@@ -58,28 +58,28 @@ public final class Authority {
         return trace;
     }
 
-    /// A trace as the controller of that name sees the run.
+    /// A trace from the viewpoint of the named controller.
     public static Trace named(String name, Trace trace) {
         return new Reading(trace, named(name)).trace();
     }
 
-    /// A trace as the controller sees the run whose belief or decision an entry is; if it is none,
-    /// as the controller in charge does.
+    /// A trace from the viewpoint of the controller that produced an entry; for any other entry,
+    /// from the viewpoint of the controller in charge.
     public static Trace behind(Trace.Entry entry, Trace trace) {
         return Aside.open(entry.what()) instanceof ByAuthority
                 ? named(Recovery.controllerOf(entry.actor()), trace)
                 : inCharge(trace);
     }
 
-    /// What the next entry of a trace says to readers of this authority. Entries have to come in
-    /// order, from the first on.
+    /// The next entry's observation, wrapped in [Aside] if it is another controller's. Entries must
+    /// be passed in order, from the first.
     public Observation hear(Trace.Entry entry) {
         return name.isPresent() ? hearNamed(entry) : hearInCharge(entry);
     }
 
     private Observation hearNamed(Trace.Entry entry) {
         var what = Aside.open(entry.what());
-        // A handler that is read is no mere handler to those who read it.
+        // The selected handler is presented to readers as the controller, not as a handler.
         boolean isAside =
                 what instanceof HandlerPlaced(var handler, _)
                         ? handler.equals(holder)
@@ -110,15 +110,15 @@ public final class Authority {
         return what;
     }
 
-    /// Set aside, in the same object if it was already.
+    /// Wraps an observation, reusing the existing wrapper if there is one.
     private static Observation aside(Observation before, Observation what) {
         return before instanceof Aside ? before : new Aside(what);
     }
 
-    /// Whose beliefs and decisions a trace shows, for people; nothing if only one controller judges
-    /// in the run.
+    /// The human-readable names of the controllers whose view a trace shows; empty if the run has
+    /// only one controller.
     ///
-    /// @param read a trace as an authority sees the run
+    /// @param read a trace filtered by an authority
     public static Optional<String> shownIn(Trace read) {
         if (!read.has(Aside.class)) {
             return Optional.empty();

@@ -26,11 +26,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Tracks which fault keeps each partition out where faults overlap.
+/// Tracks, while a trace is replayed, which injected fault is responsible for each shard's outage
+/// when faults overlap.
 ///
-/// The fault that takes a partition out is responsible until another one crashes its node, or until
-/// it ends while a later one keeps the partition out. A failure stays with the fault that was
-/// responsible when it was declared, whatever hits the partition during its recovery.
+/// The fault that takes a shard down is responsible until another fault crashes its node, or until
+/// it ends while a later fault keeps the shard down. A declared failure stays with the fault that
+/// was responsible at the declaration, whatever hits the shard during its recovery.
 final class Blame {
 
     private final Course course;
@@ -110,7 +111,7 @@ final class Blame {
                         .toList());
     }
 
-    /// If the partitions are still out after this instant, a later fault is the reason.
+    /// If the shards are still down after this instant, a later fault is the reason.
     private void released(Collection<PartitionId> partitions) {
         course.afterwards(() -> partitions.stream().filter(down::containsKey).forEach(this::pass));
     }

@@ -38,9 +38,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Which partitions really serve buckets, and by which decision: a partition serves a bucket from
-/// when it takes it until it is told otherwise or its node is down. While its member refuses all
-/// operations, it is fenced and serves nothing.
+/// Tracks, while a trace is replayed, which shards actually serve each bucket of keys, and under
+/// which ownership epoch. A shard serves a bucket from taking it until it releases the bucket or
+/// its node goes down. While its member rejects all operations, it is fenced and serves nothing.
 public final class Buckets {
 
     private final SortedMap<Integer, Bucket> buckets = new TreeMap<>();
@@ -65,13 +65,13 @@ public final class Buckets {
         }
     }
 
-    /// @param since when the partition accepted its last write
+    /// @param since when the shard accepted its last write
     private record Fence(Refusal refusal, SimTime since) {}
 
-    /// A reader of what is true of buckets.
+    /// A listener for changes to buckets.
     @FunctionalInterface
     public interface Reader {
-        /// Something else may be true of a bucket since an observation.
+        /// Called when an entry may have changed a bucket's state.
         void changed(Trace.Entry entry, int bucket);
     }
 
@@ -137,13 +137,13 @@ public final class Buckets {
         return fence == null ? Refusal.NOTHING : fence.refusal;
     }
 
-    /// When a partition last accepted a write, if clients write all the time.
+    /// When a shard last accepted a write, assuming that clients write continuously.
     private SimTime lastWrite(PartitionId partition, SimTime now) {
         var fence = fences.get(partition);
         return fence == null ? paused.getOrDefault(partition, now) : fence.since;
     }
 
-    /// Has a reader told of each bucket of which something else may be true.
+    /// Registers a listener for every bucket whose state may have changed.
     public void onChange(Reader reader) {
         readers.add(reader);
     }
@@ -184,7 +184,7 @@ public final class Buckets {
         }
     }
 
-    /// The partitions on a node, in order of rank.
+    /// The shards on a node, in order of rank.
     public SortedSet<PartitionId> hosted(NodeId node) {
         return hosted.getOrDefault(node, new TreeSet<>());
     }
@@ -217,7 +217,7 @@ public final class Buckets {
         }
     }
 
-    /// The buckets that a partition serves, in order of number.
+    /// The buckets that a shard serves, in ascending order.
     public SortedSet<Integer> of(PartitionId partition) {
         return Collections.unmodifiableSortedSet(servedBy(partition));
     }
@@ -227,7 +227,7 @@ public final class Buckets {
         return buckets.keySet();
     }
 
-    /// Whether the partition that took a bucket by the newest decision serves it, and is of use.
+    /// Whether the owner with the newest epoch serves the bucket and is available.
     public boolean isServed(int bucket) {
         var known = buckets.get(bucket);
         return known.servers.entrySet().stream()
@@ -235,7 +235,7 @@ public final class Buckets {
                         server.getValue() == known.newest && !out.contains(server.getKey()));
     }
 
-    /// The partitions that serve a bucket although another has taken it by a newer decision, in
+    /// The shards that still serve a bucket although another has taken it with a newer epoch, in
     /// order of rank.
     public List<PartitionId> stale(int bucket) {
         var known = buckets.get(bucket);
@@ -247,7 +247,7 @@ public final class Buckets {
                 .toList();
     }
 
-    /// The partitions that accept writes to a bucket, the one with the oldest epoch first.
+    /// The shards that accept writes to a bucket, oldest epoch first.
     public List<PartitionId> writers(int bucket) {
         return buckets.get(bucket).servers.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
@@ -261,8 +261,8 @@ public final class Buckets {
         return buckets.get(bucket).missing > 0;
     }
 
-    /// How much time there is between what the partition that took a bucket last had of it and what
-    /// was written last before: those writes are lost.
+    /// The window of writes lost in the latest takeover: the time between the new owner's copy and
+    /// the previous owner's last write.
     public Duration lost() {
         return lost;
     }

@@ -21,16 +21,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// Knows which failures were unnecessary: the partition was out in truth when it was declared
-/// failed, and was up again by itself before its recovery had helped.
+/// Finds unnecessary failure declarations in a trace: the shard was actually down when it was
+/// declared failed, but came back by itself before its recovery had helped.
 ///
-/// A recovery helps from the end of its first attempt that succeeds, or that has at least given
-/// entities of the partition to others. Until then no partition serves them, and the system is no
-/// better off than if it had waited. It makes no difference what kept the recovery: a wait for a
-/// permit or for operations in flight, a lack of quorum, an attempt that achieved nothing.
+/// A recovery helps from the end of its first attempt that succeeds, or that at least moves some of
+/// the shard's entities to other shards. Until then nobody serves them, and the system is no better
+/// off than if it had waited. The reason for the delay is irrelevant: a wait for a permit or for
+/// operations in flight, a missing quorum, or a failed attempt.
 ///
-/// A partition is up by itself if the fault that took it out is over: a pause, a restart, a cut. It
-/// is not if an operator started its node or a recovery did, be it that of another partition there.
+/// A shard comes back by itself if the fault that took it down ends, such as a pause, a restart or
+/// a network partition. A node started by an operator or by any shard's recovery does not count.
 public final class Comebacks {
 
     private final Course course;
@@ -59,8 +59,8 @@ public final class Comebacks {
                 });
     }
 
-    /// Has a reader told of each failure that turns out to be unnecessary: where the partition is
-    /// back, and where it had been declared failed.
+    /// Registers a listener for unnecessary failures. It receives the entry at which the shard came
+    /// back, and the entry at which it had been declared failed.
     public void onUnnecessary(BiConsumer<Trace.Entry, Trace.Entry> reader) {
         readers.add(reader);
     }
@@ -72,11 +72,11 @@ public final class Comebacks {
         }
     }
 
-    /// Whether a fault is nearer among the causes than a recovery or an operator.
+    /// Whether the causal chain reaches a fault before a recovery or an operator.
     private boolean isByItself(Trace.Entry up) {
         for (var at = up; at.cause() != Trace.NO_CAUSE; ) {
             at = course.trace().get(at.cause());
-            // Whichever controller recovered it, it was not up by itself.
+            // A recovery by any controller counts.
             switch (Aside.open(at.what())) {
                 case FaultInjected _, FaultTookEffect _, FaultHealed _ -> {
                     return true;

@@ -18,12 +18,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// What is the case in a run, as far as it has been read.
+/// Replays a run's trace and tracks cluster state for its subscribers, such as metrics, invariants
+/// and diagnoses.
 ///
-/// A run is read once for all who want to know something of it. They say [of which
-/// observations][#on] they want to be told, and ask what is known then, such as the [#truth]. That
-/// is worked out once, before they are told, and only if one of them asks for it. All of them ask
-/// before the first observation is [read][#read].
+/// All subscribers share one pass over the trace. Each [subscribes][#on] to kinds of observation
+/// and queries shared state, such as the [ground truth][#truth]. A state tracker is created only if
+/// a subscriber asks for it, and is updated before subscribers are notified. All subscriptions and
+/// trackers must be requested before the first observation is [read][#read].
 public final class Course {
 
     private static final Comparator<Reader> BY_TURN = Comparator.comparingInt(Reader::turn);
@@ -47,17 +48,17 @@ public final class Course {
     private int read;
     private ClientHistory clientHistory;
 
-    /// @param turn who is told first
-    /// @param ofAll whether it is also told what is set [Aside]
+    /// @param turn the position in the notification order
+    /// @param ofAll whether the subscriber also receives observations wrapped in [Aside]
     private record Reader(int turn, boolean ofAll, BiConsumer<Trace.Entry, Observation> reader) {}
 
-    /// @param trace of a run that is over, as a member sees it
+    /// @param trace the trace of a finished run, from one controller's viewpoint
     public Course(Trace trace) {
         this(trace, Servers.UNDECLARED, Requests.NONE);
     }
 
-    /// @param servers the hosts whose output is no part of the [#clientHistory]
-    /// @param requests those behind its calls
+    /// @param servers the hosts whose output is not part of the [#clientHistory]
+    /// @param requests the requests behind the history's calls
     public Course(Trace trace, Servers servers, Requests requests) {
         this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers, requests);
     }
@@ -74,19 +75,19 @@ public final class Course {
         this.expected = expected;
     }
 
-    /// As one authority sees a run.
+    /// Replays a run from the viewpoint of one authority.
     ///
-    /// @param trace of a run, which may go on
+    /// @param trace the trace of a run, which may still be in progress
     public static Course as(Authority authority, Trace trace) {
         return as(authority, trace, Servers.UNDECLARED);
     }
 
-    /// @param servers the hosts whose output is no part of the [#clientHistory]
+    /// @param servers the hosts whose output is not part of the [#clientHistory]
     public static Course as(Authority authority, Trace trace, Servers servers) {
         return new Course(new Reading(trace, authority)::trace, _ -> true, servers, Requests.NONE);
     }
 
-    /// The trace of the run, as far as it has gone.
+    /// The trace of the run so far.
     public Trace trace() {
         return trace.get();
     }
@@ -102,26 +103,26 @@ public final class Course {
 
     /// Whether there may be observations of a kind.
     ///
-    /// @param kind a class of observations, or what several have in common
+    /// @param kind an observation class or a common supertype
     public boolean has(Class<?> kind) {
         return expected.test(kind);
     }
 
-    /// Has a reader told of some observations.
+    /// A subscription to a kind of observation, completed by supplying the subscriber.
     @FunctionalInterface
     public interface On<O> {
-        /// Tells a reader of them, one after the other.
+        /// Registers a subscriber, which receives the observations in trace order.
         void then(BiConsumer<Trace.Entry, O> reader);
     }
 
-    /// Each observation of a kind.
+    /// Subscribes to every observation of a kind.
     ///
-    /// @param kind a class of observations, or what several have in common
+    /// @param kind an observation class or a common supertype
     public <O> On<O> on(Class<O> kind) {
         return reader -> join(kind, false, reader);
     }
 
-    /// As [#on], with the beliefs and decisions of all controllers.
+    /// Like [#on], but includes the views and decisions of all controllers.
     public <O> On<O> onAll(Class<O> kind) {
         return reader -> join(kind, true, reader);
     }
@@ -140,24 +141,24 @@ public final class Course {
                 .add(new Reader(turn, ofAll, (BiConsumer<Trace.Entry, Observation>) reader));
     }
 
-    /// Has something done when all that happens at this instant has happened, and before anything
-    /// else is read.
+    /// Defers an action until all entries of the current instant have been read, and runs it before
+    /// any later entry.
     public void afterwards(Runnable it) {
         afterwards.add(it);
     }
 
-    /// What comes after all that happens at this instant, if the run goes on.
+    /// The first entry after the current instant, if any.
     public Optional<Trace.Entry> next() {
         int next = last == null ? 0 : trace().lastAtTimeOf(last).index() + 1;
         return next < trace().size() ? Optional.of(trace().get(next)) : Optional.empty();
     }
 
-    /// Reads on, to where the run is. What no reader asked for is passed over.
+    /// Reads to the current end of the trace, skipping entries that have no subscriber.
     public void read() {
         readUntil(trace().size());
     }
 
-    /// Reads on, to what comes before an entry.
+    /// Reads up to an entry, exclusive.
     ///
     /// @param end the index of the entry
     public void readUntil(int end) {
@@ -222,9 +223,9 @@ public final class Course {
         return those(type, true);
     }
 
-    /// Who is told of observations of a type, in their turn.
+    /// The subscribers to an observation type, in notification order.
     ///
-    /// @param areAside whether these are set [Aside]
+    /// @param areAside whether the observations are wrapped in [Aside]
     private BiConsumer<Trace.Entry, Observation>[] those(Class<?> type, boolean areAside) {
         var those = new ArrayList<Reader>();
         for (var of : readers.entrySet()) {
@@ -244,7 +245,7 @@ public final class Course {
         return told;
     }
 
-    /// What is known of one thing.
+    /// The shared state tracker of a class, created on first use.
     private <K> K known(Class<K> kind, Function<Course, K> begin) {
         if (!known.containsKey(kind)) {
             boolean before = isLearning;
@@ -255,42 +256,42 @@ public final class Course {
         return kind.cast(known.get(kind));
     }
 
-    /// Who is out in truth, and since when.
+    /// The ground truth: which shards are actually down, and since when.
     public Truth truth() {
         return known(Truth.class, Truth::new);
     }
 
-    /// What the controller believes of the partitions.
+    /// The controller's view of the shards.
     public Belief belief() {
         return known(Belief.class, Belief::new);
     }
 
-    /// Which members lead, and which believe that they do.
+    /// Which members lead, and which only consider themselves leader.
     public Leaders leaders() {
         return known(Leaders.class, Leaders::new);
     }
 
-    /// Who serves which bucket.
+    /// Which shard serves which bucket.
     public Buckets buckets() {
         return known(Buckets.class, Buckets::new);
     }
 
-    /// What each handler believes.
+    /// The view of each handler.
     public Handlers handlers() {
         return known(Handlers.class, Handlers::new);
     }
 
-    /// Which peers go on without which others.
+    /// Which peers have excluded which others.
     public Separations separations() {
         return known(Separations.class, Separations::new);
     }
 
-    /// Which failures were unnecessary.
+    /// Which failure declarations were unnecessary.
     public Comebacks comebacks() {
         return known(Comebacks.class, Comebacks::new);
     }
 
-    /// Where partitions are.
+    /// Where shards are placed.
     public Whereabouts whereabouts() {
         return known(Whereabouts.class, Whereabouts::new);
     }

@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/// Tracks whether a set of partitions is considered healthy and is actually up.
+/// Replays a trace to determine when all shards of a given set are both healthy in the controller's
+/// view and actually up.
 public final class Health {
 
     private final Predicate<PartitionId> core;
@@ -28,14 +29,14 @@ public final class Health {
         this.listener = listener;
     }
 
-    /// The time from which the selected partitions stay healthy until the run ends, if any.
+    /// The time from which the selected shards stay healthy until the run ends, if any.
     public static Optional<SimTime> since(Trace trace, Predicate<PartitionId> core) {
         var health = new Health(core, (_, _) -> {});
         health.read(trace);
         return health.since;
     }
 
-    /// Reports whether all selected partitions are healthy, after each change to any partition.
+    /// Reports whether all selected shards are healthy, after each change to any shard.
     public static void follow(
             Trace trace, Predicate<PartitionId> core, BiConsumer<SimTime, Boolean> listener) {
         new Health(core, listener).read(trace);

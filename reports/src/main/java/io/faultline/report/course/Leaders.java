@@ -31,11 +31,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Which members believe that they lead, and which members follow them.
+/// Tracks leadership while a trace is replayed: which members consider themselves leader, and which
+/// members follow them.
 ///
-/// A member follows a leader from when it hears of it until it asks for votes or votes in a later
-/// term, or hears of another leader. A leader that a majority follows, itself included, leads in
-/// truth. Any other only believes so.
+/// A member follows a leader from hearing of it until the member requests or casts a vote in a
+/// later term, or hears of another leader. The actual leader is the one that a majority follows,
+/// itself included; any other leader is stale or not yet established.
 public final class Leaders {
 
     private final List<Consumer<Trace.Entry>> changed = new ArrayList<>();
@@ -48,7 +49,7 @@ public final class Leaders {
     private final Map<NodeId, Lead> follows = new HashMap<>(); // looked up, never iterated
     private final Map<Lead, Integer> followers = new HashMap<>(); // looked up, never iterated
 
-    /// That a member leads in a term.
+    /// A member's leadership of one term.
     public record Lead(NodeId node, long term) {
         @Override
         public String toString() {
@@ -88,7 +89,7 @@ public final class Leaders {
                 });
     }
 
-    /// Has a reader told of each observation that may have changed who leads or follows.
+    /// Registers a listener for every observation that may have changed who leads or follows.
     public void onChange(Consumer<Trace.Entry> reader) {
         changed.add(reader);
     }
@@ -109,7 +110,7 @@ public final class Leaders {
         }
     }
 
-    /// With its node, a member forgets its leader.
+    /// A member forgets its leader when its node stops.
     private void stop(NodeId node) {
         leads.remove(node);
         paused.remove(node);
@@ -123,7 +124,7 @@ public final class Leaders {
         }
     }
 
-    /// Has a member follow another leader, or none, if it still follows the one that is said.
+    /// Switches a member to another leader, or to none, if it still follows `from`.
     private void follow(NodeId node, Lead from, Lead to) {
         if (from != null && from.equals(follows.get(node))) {
             follow(node, to);
@@ -143,7 +144,7 @@ public final class Leaders {
         }
     }
 
-    /// Those who believe that they lead and are up, in the order in which they were first elected.
+    /// The running members that consider themselves leader, in order of their first election.
     public Collection<Lead> leads() {
         return Collections.unmodifiableCollection(leads.values());
     }
@@ -158,12 +159,12 @@ public final class Leaders {
                 .findFirst();
     }
 
-    /// Whether others than itself follow a leader.
+    /// Whether a leader has followers other than itself.
     public boolean isFollowed(Lead lead) {
         return followers.getOrDefault(lead, 0) > 1;
     }
 
-    /// Whether nothing on a member's node runs.
+    /// Whether a member's node is paused.
     public boolean isPaused(NodeId node) {
         return paused.contains(node);
     }

@@ -3,8 +3,9 @@ package io.faultline.report.course;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
 
-/// The trace of a run, which may go on, as one [Authority] sees it. It is copied only if there is
-/// something to set aside.
+/// A run's trace from the viewpoint of the one controller that an [Authority] selects: the other
+/// controllers' observations are wrapped in [Aside]. It is extended incrementally as the run
+/// continues, and the trace is copied only if an entry has to be wrapped.
 public final class Reading {
 
     private final Trace whole;
@@ -12,13 +13,13 @@ public final class Reading {
     private Retelling told;
     private int heard;
 
-    /// @param authority has heard nothing yet
+    /// @param authority must not have seen any entry yet
     public Reading(Trace whole, Authority authority) {
         this.whole = whole;
         this.authority = authority;
     }
 
-    /// The trace as far as the run has gone. Ask again when it has gone on.
+    /// The filtered trace so far. Call again after the run has continued.
     public Trace trace() {
         for (; heard < whole.size(); heard++) {
             var entry = whole.get(heard);

@@ -18,7 +18,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Which peers go on without which others, as one of the majority.
+/// Tracks, while a trace is replayed, which peers have excluded which others under the majority
+/// rule. Two peers that have excluded each other both act as the majority, which is a split brain.
 public final class Separations {
 
     private final List<BiConsumer<Trace.Entry, NodeId>> readers = new ArrayList<>();
@@ -54,23 +55,23 @@ public final class Separations {
                 });
     }
 
-    /// Has a reader told of each peer that may have gone on without others, or with all of them.
+    /// Registers a listener for every peer whose set of excluded peers may have changed.
     public void onChange(BiConsumer<Trace.Entry, NodeId> reader) {
         readers.add(reader);
     }
 
-    /// Whether a peer goes on without some others.
+    /// Whether a peer has excluded any others.
     public boolean isApart(NodeId peer) {
         return !without.getOrDefault(peer, Set.of()).isEmpty();
     }
 
-    /// Whether two peers go on without each other.
+    /// Whether two peers have excluded each other.
     public boolean areRivals(NodeId one, NodeId other) {
         return without.getOrDefault(one, Set.of()).contains(other)
                 && without.getOrDefault(other, Set.of()).contains(one);
     }
 
-    /// Whether any two do.
+    /// Whether any two peers have excluded each other.
     public boolean hasRivals() {
         return without.entrySet().stream()
                 .anyMatch(peer ->

@@ -8,27 +8,30 @@ import io.faultline.model.observation.Observed.FaultTookEffect;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// One of the times at which a fault strikes.
+/// Identifies one injection of a fault in a trace. A fault of the scenario can be injected several
+/// times; the observations that begin, apply and heal one injection share this key.
 ///
-/// @param occurrence for the how manieth time, from 1
+/// @param fault the position of the fault in the scenario
+/// @param occurrence the number of the injection, from 1
 public record Strike(int fault, int occurrence) implements Comparable<Strike> {
 
-    /// That which begins.
+    /// The injection that the observation begins.
     public static Strike of(FaultInjected fault) {
         return new Strike(fault.fault(), fault.occurrence());
     }
 
-    /// That which changes something.
+    /// The injection that took effect.
     public static Strike of(FaultTookEffect fault) {
         return new Strike(fault.fault(), fault.occurrence());
     }
 
-    /// That which is over.
+    /// The injection that was healed.
     public static Strike of(FaultHealed fault) {
         return new Strike(fault.fault(), fault.occurrence());
     }
 
-    /// The fault that led to an entry, or that the entry is; nothing if none did.
+    /// The injection at the root of an entry's causal chain, which may be the entry itself; empty
+    /// if no fault caused the entry.
     public static Optional<Strike> behind(Trace.Entry entry, Trace trace) {
         var at = entry;
         while (!(at.what() instanceof FaultInjected) && at.cause() != Trace.NO_CAUSE) {

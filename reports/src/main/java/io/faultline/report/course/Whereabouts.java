@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where partitions are, and what has happened to them.
+/// Tracks, while a trace is replayed, which node hosts each shard and which fault is to blame for
+/// the shard's latest outage (see [Blame]).
 public final class Whereabouts {
 
     private final Map<PartitionId, PartitionPlaced> places = new HashMap<>();
@@ -28,19 +29,19 @@ public final class Whereabouts {
         blame = new Blame(course, node -> hosted.getOrDefault(node, List.of()));
     }
 
-    /// Where a partition is; nothing in a trace of a part of the system.
+    /// The placement of a shard; empty if the trace covers only a part of the system.
     public Optional<PartitionPlaced> of(PartitionId partition) {
         return Optional.ofNullable(places.get(partition));
     }
 
-    /// The kind of the fault that kept a partition out when it was declared failed, until its next
-    /// trouble; otherwise of the one that last kept it out, if one has.
+    /// The kind of the fault that kept a shard down when it was declared failed, until its next
+    /// outage; otherwise the kind of the fault that last kept it down, if any.
     public Optional<String> fault(PartitionId partition) {
         return blame.kind(partition);
     }
 
-    /// The entry with which a later fault took over from the one that took a partition out, if the
-    /// partition is out and one has.
+    /// The entry at which a later fault took over from the fault that took a shard down; empty if
+    /// the shard is up or no fault has taken over.
     public Optional<Trace.Entry> takeover(PartitionId partition) {
         return blame.takeover(partition);
     }

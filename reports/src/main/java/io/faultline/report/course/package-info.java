@@ -1,3 +1,3 @@
-/// What is the case in a run: one reader goes through it, and knows who is down, what the
-/// controller believes, who leads.
+/// Trace replay. One reader passes over a run's trace and tracks the cluster's state for metrics,
+/// invariants and charts: which nodes are down, the controller's view, and the current leader.
 package io.faultline.report.course;

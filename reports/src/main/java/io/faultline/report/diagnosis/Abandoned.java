@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Partitions are down when the run ends, and the system has nothing that would notice it: no
-/// detector, no barrier, no synchronisation, no members that listen to each other.
+/// Diagnoses shards that are down when the run ends in a system that has no mechanism to notice: no
+/// failure detector, barrier or synchronisation, and no members that monitor each other.
 @Definition(
         "shards are down at the end of the run, and nothing would detect it\n"
             + "shards are down when the run ends, and the system has no mechanism that would detect"
@@ -33,9 +33,9 @@ public record Abandoned() implements Diagnosis, OfTruth {
         return Optional.of(finding.sentence());
     }
 
-    /// The partitions that are down when the run ends.
+    /// The evidence: the shards that are down when the run ends.
     ///
-    /// @param down the entry with which each went down, in order
+    /// @param down the entry at which each shard went down, in order
     public record Left(List<Integer> down) implements Certificate {
 
         @Override
@@ -79,7 +79,7 @@ public record Abandoned() implements Diagnosis, OfTruth {
                         new Left(down)));
     }
 
-    /// The partitions that are down at the end of a trace, and with which entry they went down.
+    /// The shards that are down at the end of a trace, with the entry at which each went down.
     private static SortedMap<PartitionId, Trace.Entry> left(Trace trace) {
         var down = new TreeMap<PartitionId, Trace.Entry>();
         var course = new Course(trace);

@@ -44,14 +44,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The abstract state of the system, as far as a trace has got: what is believed and what is true
-/// of each partition, how far its recovery is, and what is pending.
+/// An abstraction of the cluster's state, updated while a trace is replayed, with which diagnoses
+/// detect livelocks and stalled recoveries. For each shard it holds the controller's view, the
+/// ground truth, the recovery phase and the pending actions.
 ///
-/// It is abstract so that a system which goes round in circles comes back to it: partitions have no
-/// names in it, since a failure that is handed on from one to the next is the same failure again;
-/// attempts count from the failure on; timers enter it by what they are for, since how long they
-/// run may be random; and so may be whether a partition is suspected for a moment, which is left
-/// out.
+/// The abstraction makes a system that goes round in circles revisit the same state. Shards are
+/// anonymous, because a failure that moves from shard to shard is the same failure again. Attempts
+/// are counted from the failure. Timers are represented by purpose, because their durations may be
+/// random. Transient suspicion may be random too, and is omitted.
 final class AbstractState {
 
     private static final long PAUSED = 0x9e3779b97f4a7c15L;
@@ -74,7 +74,7 @@ final class AbstractState {
     private boolean paused;
     private Trace.Entry changed; // last, at an instant that may not be over
 
-    /// What there is to say of one partition.
+    /// The state of one shard.
     private static final class State {
         PartitionStatus status = PartitionStatus.HEALTHY;
         boolean down;
@@ -87,12 +87,12 @@ final class AbstractState {
         int stuckSince;
         Counted counted = Counted.NOTHING;
 
-        /// What the system has to know of it.
+        /// One shard's contribution to the cluster-wide counters.
         ///
-        /// @param code another number for each state in which something is the matter, else 0
-        /// @param open whether it is looked after, or should be
-        /// @param stuck whether it has failed, nothing is done about it, and not all was done that
-        ///   can be
+        /// @param code a distinct number for each unhealthy state; 0 if healthy
+        /// @param open whether the shard is being handled, or should be
+        /// @param stuck whether the shard has failed and nothing is being done, although its retries
+        ///   are not exhausted
         record Counted(int code, boolean open, boolean suspected, boolean stuck) {
             static final Counted NOTHING = new Counted(0, false, false, false);
         }
@@ -115,7 +115,7 @@ final class AbstractState {
                     failed && !underWay && !toBeRetried && !exhausted);
         }
 
-        /// All there is to say.
+        /// A human-readable description.
         String words() {
             return Stream.of(
                             status == PartitionStatus.FAILED ? "failed" : "",
@@ -205,11 +205,11 @@ final class AbstractState {
         on(NodeRestarted.class, (at, it) -> node(it.node(), true, at));
     }
 
-    /// Follows a trace.
+    /// Replays a trace.
     ///
-    /// @param ailing of whom nothing is expected
-    /// @param settled told of every instant at which something changed, when it is over, with its
-    ///   last entry; and of the first instant
+    /// @param ailing the shards that are not expected to recover
+    /// @param settled called after the first instant and after every instant at which the state
+    ///   changed, with the last entry of that instant
     static void follow(
             Trace trace, Set<PartitionId> ailing, BiConsumer<AbstractState, Trace.Entry> settled) {
         var entries = trace.except(Traffic.class).iterator();
@@ -228,7 +228,7 @@ final class AbstractState {
                 });
     }
 
-    /// Learns something of a partition, and counts it anew.
+    /// Subscribes to a kind of observation that updates one shard's state and counters.
     private <O> void of(
             Class<O> kind, Function<O, PartitionId> partition, BiConsumer<State, O> learn) {
         on(
@@ -297,12 +297,12 @@ final class AbstractState {
         return mixed ^ (mixed >>> 33);
     }
 
-    /// A number for the abstract state, equal for equal states.
+    /// A hash of the abstract state, independent of the order of shards.
     long key() {
         return sum ^ (paused ? PAUSED : 0) ^ (quorumBelieved ? 0 : NO_QUORUM);
     }
 
-    /// The abstract state: `2 × failed, put off; paused`.
+    /// A human-readable description, such as `2 × failed, deferred; paused`.
     String words() {
         var counts = new TreeMap<String, Integer>();
         partitions.values().stream()
@@ -317,20 +317,20 @@ final class AbstractState {
                 + (paused ? "; paused" : "");
     }
 
-    /// Whether anything can be expected: in truth there is a quorum, and the coordinator is up.
+    /// Whether progress is possible: a quorum actually exists and the coordinator is up.
     boolean isPossible() {
         return quorumInTruth && coordinatorUp;
     }
 
-    /// Whether partitions have failed about which nothing is done, and nothing is under way that
-    /// could lead to more.
+    /// Whether some failed shards are stuck, and no suspicion, attempt or retry is pending that
+    /// could change that.
     boolean isParked() {
         return stuck > 0
                 && suspected == 0
                 && partitions.values().stream().noneMatch(it -> it.underWay || it.toBeRetried);
     }
 
-    /// The partitions about which nothing is done, and since which entry.
+    /// The stuck shards, with the entry since which each is stuck.
     Map<PartitionId, Integer> stuck() {
         var stuck = new TreeMap<PartitionId, Integer>();
         partitions.forEach((partition, state) -> {
@@ -341,27 +341,27 @@ final class AbstractState {
         return stuck;
     }
 
-    /// Whether no partition is down, failed or being recovered, even if left to an operator.
+    /// Whether no shard is down, failed or being recovered, including shards left to an operator.
     boolean isHealthy() {
         return sum == 0;
     }
 
-    /// How many partitions are looked after, or should be.
+    /// The number of shards that are being handled, or should be.
     int open() {
         return open;
     }
 
-    /// Whether the coordinator believes that there is a quorum.
+    /// Whether there is a quorum in the coordinator's view.
     boolean believesInQuorum() {
         return quorumBelieved;
     }
 
-    /// How many attempts to recover a partition were begun.
+    /// The number of recovery attempts started.
     int attempts() {
         return attempts;
     }
 
-    /// How many attempts, phases and incarnations were begun.
+    /// The number of attempts, phases and node incarnations started.
     int activities() {
         return activities;
     }

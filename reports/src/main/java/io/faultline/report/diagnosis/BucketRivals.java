@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds the periods in which an old and a new owner of a bucket both accept writes. Buckets are
-/// written to all the time, so this needs no clients.
+/// Finds split-brain periods in a trace, in which the old and the new owner of a bucket both accept
+/// writes. Buckets are assumed to be written continuously, so the run needs no clients.
 final class BucketRivals {
 
-    /// How long the news of a takeover may take to reach an old owner that is not cut off.
+    /// The grace period in which an old owner that is not cut off may learn of a takeover.
     private static final Duration NOTICE = Duration.ofSeconds(1);
 
     private final Buckets buckets;
@@ -33,8 +33,8 @@ final class BucketRivals {
     /// A period in which `old` accepted writes to buckets that others had taken over.
     ///
     /// @param bucket the first of these buckets
-    /// @param heir its new owner
-    /// @param since the entry from which both accept writes
+    /// @param heir that bucket's new owner
+    /// @param since the entry from which both owners accept writes
     record Rivalry(int bucket, PartitionId old, PartitionId heir, Trace.Entry since, SimTime to) {}
 
     private static final class Open {

@@ -26,21 +26,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Members elect a leader again and again, and none stays: after the last fault and until the end
-/// of the run, with a majority up in truth that can exchange messages, at least ten elections in a
-/// row failed or gave a leader that the majority left before the bound was over, and no recovery
-/// succeeded. That goes on for longer than the bound. Half as many elections, or a shorter time,
-/// are only suspicion.
+/// Diagnoses an election livelock: members keep holding elections and no leader lasts. From the
+/// last fault to the end of the run, with a connected majority actually up, no recovery succeeds
+/// and at least ten consecutive elections fail or elect a leader that loses its majority within the
+/// liveness bound. The series must last longer than the bound; half as many elections, or a shorter
+/// series, is reported as suspected.
 ///
-/// A member that asks whether it would be elected, and asks again, has failed, too. An election
-/// that fails while a majority follows a leader does not count: so it is with a member that is cut
-/// off from all others. Neither does what is over: at the end of the run the last leader has stayed
-/// for more than three times as long as it ever took until the next election.
+/// A repeated pre-vote counts as a failed election. An election that fails while a majority follows
+/// a leader, as an isolated member's does, is not counted. The livelock is over if the last leader
+/// has lasted more than three times the longest interval between elections.
 ///
-/// One link that is cut between two of three members is enough for it. A network that failed in
-/// part did this to etcd at Cloudflare in 2020 (Jensen, Howard and Mortier, *Examining Raft's
-/// behaviour during partial network failures*, HAOC 2021). Two leaders that follow each other are
-/// no [SplitBrain].
+/// One cut link between two of three members is enough to cause this livelock. A partial network
+/// failure did so to etcd at Cloudflare in 2020 (Jensen, Howard and Mortier, *Examining Raft's
+/// behaviour during partial network failures*, HAOC 2021). Two successive leaders are not a
+/// [SplitBrain].
 @Definition(
         "elections keep failing, or elected leaders keep being lost\n"
             + "from T until the end of the run, while a majority is actually up, no recovery"
@@ -65,10 +64,10 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
                 : Sought.nowhere("no member stood for election");
     }
 
-    /// The elections, none of which gave a leader that stayed.
+    /// The evidence: the elections, none of which produced a stable leader.
     ///
-    /// @param elections the entries with which they ended, up to the end of the run
-    /// @param longest for how long a majority followed one of the leaders, at most
+    /// @param elections the entries at which they ended, up to the end of the run
+    /// @param longest the longest time for which a majority followed one of the leaders
     public record Elections(List<Integer> elections, Duration longest) implements Certificate {
 
         @Override
@@ -113,13 +112,13 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
         private long widest;
         private long longest;
 
-        /// @param bound a leader that stays for longer is progress
+        /// @param bound a leader that lasts longer than this counts as progress
         Series(Duration bound, Leaders leaders) {
             this.bound = bound;
             this.leaders = leaders;
         }
 
-        /// Forgets what was before.
+        /// Starts a new series.
         void begin(Trace.Entry entry) {
             elections.clear();
             widest = 0;
@@ -155,7 +154,7 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
             }
         }
 
-        /// A member that asks again if it would be elected would not have been.
+        /// A repeated pre-vote means that the member's previous pre-vote failed.
         private void asked(NodeId node, boolean trial, Trace.Entry entry) {
             if (!trial) {
                 trials.remove(node);
@@ -179,7 +178,7 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
             }
         }
 
-        /// Whether the last leader stays, as far as one can tell.
+        /// Whether the last leader appears to be stable.
         boolean isOver(SimTime end) {
             led(end);
             return longest > bound.toNanos()

@@ -18,17 +18,17 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// From when on nothing was done to the system any more.
+/// The point in a trace at which fault injection ended. Liveness diagnoses expect the system to
+/// converge from this point on.
 ///
-/// A fault is over when it heals. One that never does, but starts the nodes again that it took
-/// down, is over with the last of them; unless it takes a node down again and again, which has no
-/// end. Of any other that never heals, the beginning counts: recoveries can start a node that has
-/// crashed, nothing is expected of a partition that a fault keeps out, and the others have to live
-/// with it. Where the script plays faults, by reports that nothing gave rise to, their time counts
-/// as well.
+/// A fault ends when it heals. A fault that never heals but restarts the nodes that it took down
+/// ends with the last restart, unless it takes a node down repeatedly. For any other fault that
+/// never heals, the injection time counts: recoveries can restart a crashed node, nothing is
+/// expected of a shard that a fault keeps down, and the other shards must cope. Scripted actions
+/// that imitate faults with unfounded failure reports count as well.
 ///
-/// @param at when the last fault was over
-/// @param entry the index of the last entry in which something was done; -1 if nothing ever was
+/// @param at when the last fault ended
+/// @param entry the index of the last entry of fault activity; -1 if there was none
 public record LastFault(SimTime at, int entry) {
 
     private static final Set<String> PLAYED = Set.of("arrive", "confirm", "report", "suspect");
@@ -37,7 +37,7 @@ public record LastFault(SimTime at, int entry) {
 
     private static final int NOBODY = -1;
 
-    /// What a fault does to nodes, one of the times at which it strikes.
+    /// The node outages caused by one injection of a fault.
     private static final class Outages {
         private final Set<NodeId> begun = new HashSet<>(); // asked for members, never iterated
         private boolean goOn;
@@ -56,7 +56,7 @@ public record LastFault(SimTime at, int entry) {
         }
     }
 
-    /// Reads it off a trace.
+    /// Finds the end of the last fault in a trace.
     public static LastFault of(Trace trace) {
         var last = new int[] {-1};
         var outages = new HashMap<Integer, Outages>(); // the order does not matter
@@ -83,7 +83,8 @@ public record LastFault(SimTime at, int entry) {
         return new LastFault(entry == -1 ? SimTime.ZERO : trace.get(entry).time(), entry);
     }
 
-    /// The index of the fault that led to an entry, if no recovery and no operator did in between.
+    /// The entry index of the fault that caused an entry, unless a recovery or an operator lies
+    /// between them in the causal chain.
     private static int fault(Trace trace, Trace.Entry entry) {
         for (var at = entry; ; at = trace.get(at.cause())) {
             if (at.what() instanceof FaultInjected) {
@@ -97,12 +98,12 @@ public record LastFault(SimTime at, int entry) {
         }
     }
 
-    /// Whether the script plays a fault.
+    /// Whether a scripted action imitates a fault.
     public static boolean isPlayed(ActionTaken action) {
         return PLAYED.contains(action.kind());
     }
 
-    /// Whether an operator does something about failed partitions.
+    /// Whether a scripted action is an operator's intervention on failed shards.
     static boolean isOperators(ActionTaken action) {
         return OPERATORS.contains(action.kind());
     }

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A job keeps none of its work: its shard returns to the same checkpoint again and again until the
-/// run ends, or no shard is left that could run it.
+/// Diagnoses a checkpointed job that makes no progress: its shard rolls back to the same checkpoint
+/// repeatedly until the run ends, or no shard is left to run the job.
 @Definition(
         "a job makes no progress until the run ends\n"
             + "a shard rolls back to the same checkpoint at least three times in a row, writes no"
@@ -32,10 +32,10 @@ public record NoProgress() implements Diagnosis, OfTruth {
 
     private static final int RETURNS = 3;
 
-    /// The returns of one shard to the same checkpoint.
+    /// The evidence: one shard's rollbacks to the same checkpoint.
     ///
-    /// @param returns their entries, in order
-    /// @param selfSustained whether the last three of them followed the last injection of a fault
+    /// @param returns the entries of the rollbacks, in order
+    /// @param selfSustained whether the last three rollbacks followed the last fault injection
     public record Rollbacks(List<Integer> returns, boolean selfSustained) implements Certificate {
 
         @Override
@@ -51,9 +51,9 @@ public record NoProgress() implements Diagnosis, OfTruth {
         }
     }
 
-    /// A job that waits for a shard when the run ends.
+    /// The evidence: a job that is waiting for a shard when the run ends.
     ///
-    /// @param stranded the entry since which it waits
+    /// @param stranded the entry at which the wait began
     public record Waiting(int stranded) implements Certificate {
 
         @Override
@@ -134,7 +134,7 @@ public record NoProgress() implements Diagnosis, OfTruth {
         return end.since(loop.getLast().time()).compareTo(longest.multipliedBy(2)) <= 0;
     }
 
-    /// For each shard, its last returns to one checkpoint, unless it has written one since.
+    /// Each shard's final series of rollbacks to one checkpoint, unless it has written one since.
     private static Collection<List<Trace.Entry>> loops(Trace trace) {
         var loops = new TreeMap<PartitionId, List<Trace.Entry>>();
         if (!trace.has(StateRestored.class)) {

@@ -7,16 +7,16 @@ import io.faultline.model.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How much clients ask for in the course of a run, as its scenario says; repetitions are not part
-/// of it.
+/// The request rate that a scenario's clients offer over the course of a run, as a step function of
+/// time. Retries are not included.
 ///
-/// @param levels in order of time, the first from the start of the run on
+/// @param levels in order of time; the first begins at the start of the run
 public record OfferedLoad(List<Level> levels) {
 
-    /// The same from the start to the end.
+    /// A constant load.
     public static final OfferedLoad STEADY = new OfferedLoad(List.of(new Level(SimTime.ZERO, 1)));
 
-    /// From a time on, clients want so much.
+    /// The request rate from a given time on.
     public record Level(SimTime from, double perSecond) {}
 
     public OfferedLoad {
@@ -27,7 +27,7 @@ public record OfferedLoad(List<Level> levels) {
         }
     }
 
-    /// That of a workload whose schedule counts from the start of the run.
+    /// The load of a workload whose schedule is relative to the start of the run.
     public static OfferedLoad of(Workload workload) {
         var levels = new ArrayList<Level>();
         levels.add(new Level(SimTime.ZERO, workload.rate().perSecond()));
@@ -43,7 +43,7 @@ public record OfferedLoad(List<Level> levels) {
         return new OfferedLoad(levels);
     }
 
-    /// The same in a run that ends then.
+    /// This load, truncated at the end of a run.
     OfferedLoad until(SimTime end) {
         return new OfferedLoad(
                 levels.stream()
@@ -52,7 +52,7 @@ public record OfferedLoad(List<Level> levels) {
                         .toList());
     }
 
-    /// How much clients want at the end.
+    /// The final level.
     Level last() {
         return levels.getLast();
     }

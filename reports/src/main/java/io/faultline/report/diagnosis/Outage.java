@@ -18,8 +18,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 
-/// Shards were unavailable for longer than `expect.slo`, whether or not a fault hit them. Outages
-/// that overlap in time are one finding.
+/// Diagnoses shards that were unavailable for longer than `expect.slo`, whether or not a fault hit
+/// them. Outages that overlap in time form one finding.
 @Definition(
         "a shard is unavailable for longer than `expect.slo`\n"
             + "the data of a shard is not served for longer than `expect.slo`, whether or not a"

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Spans of time that overlap, or touch each other.
+/// Groups time intervals that overlap or touch, so that a diagnosis reports them as one finding.
 public final class Overlaps {
 
     private Overlaps() {}
 
-    /// What overlaps with each other, in groups of at least one.
+    /// Returns the non-empty groups of overlapping spans.
     ///
-    /// @param spans in order of their beginnings
+    /// @param spans sorted by start time
     public static <T> List<List<T>> of(
             List<T> spans, Function<T, SimTime> from, Function<T, SimTime> to) {
         var groups = new ArrayList<List<T>>();

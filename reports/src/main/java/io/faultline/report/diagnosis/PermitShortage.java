@@ -23,28 +23,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Recoveries wait for a permit for longer than a partition may be out of service (`expect.slo`),
-/// and for longer than they then take themselves. Those that brakes hold back are meant to wait.
+/// Diagnoses a limit on concurrent recoveries that is too low: recoveries wait for a permit for
+/// longer than a shard may be unavailable (`expect.slo`), and for longer than they then run.
+/// Recoveries that are deliberately throttled do not count.
 @Definition(
         "recoveries spend longer waiting for a permit than running\n"
             + "recoveries wait for a permit for longer than `expect.slo`, and for longer than they"
             + " then run. Throttled recoveries do not count")
 public record PermitShortage() implements Diagnosis {
 
-    /// A recovery that waits for a permit.
+    /// One recovery's wait for a permit.
     ///
-    /// @param entry with which its wait began
-    /// @param waited for how long
+    /// @param entry the entry at which the wait began
     record Wait(PartitionId partition, int entry, SimTime from, Duration waited) {
         private SimTime to() {
             return from.plus(waited);
         }
     }
 
-    /// The recoveries that waited too long.
+    /// The evidence: the recoveries that waited too long.
     ///
-    /// @param waits of each, in order of time
-    /// @param slo for how long a partition may be out of service
+    /// @param waits in order of time
+    /// @param slo the longest acceptable outage of a shard
     /// @param end when the run ended
     public record Line(List<Wait> waits, Duration slo, SimTime end) implements Certificate {
 

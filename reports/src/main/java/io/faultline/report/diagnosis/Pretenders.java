@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Members that lead although another was elected later, or although their lease is over. What a
-/// leader does, the controller does that took the mandate of its term.
+/// Finds stale leaders in a trace: members that still lead after a successor was elected or their
+/// lease expired. Also finds conflicts, in which two leaders share a term or both act. A
+/// controller's actions are attributed to the leader of the term in which it took charge.
 final class Pretenders {
 
     private final Leaders leaders;
@@ -39,22 +40,22 @@ final class Pretenders {
     private final List<Pretence> pretences = new ArrayList<>();
     private final List<Clash> clashes = new ArrayList<>();
 
-    /// A time in which a member was a leader that no longer was one.
+    /// A period in which a member was a stale leader.
     ///
-    /// @param since the entry since which it was so
-    /// @param until the entry with which it was over, or one more than there are
-    /// @param to when that was
-    /// @param isSucceeded whether another was elected; if not, its lease is over
+    /// @param since the entry at which the period began
+    /// @param until the entry at which it ended, or the size of the trace
+    /// @param to the time at which it ended
+    /// @param isSucceeded whether a successor was elected; otherwise the lease had expired
     record Pretence(Lead lead, int since, int until, SimTime to, boolean isSucceeded) {}
 
-    /// Two leaders of one term, or two that both have followers and act.
+    /// A conflict: two leaders of one term, or two leaders that both have followers and act.
     ///
-    /// @param one the entry in which the first of them is elected or acts
-    /// @param other the entry in which the other does, later
-    /// @param to when it was over
+    /// @param one the entry at which the first leader is elected or acts
+    /// @param other the later entry at which the second does
+    /// @param to when the conflict ended
     record Clash(Lead first, int one, Lead second, int other, SimTime to) {}
 
-    /// What a member has done since it was elected.
+    /// A leader's activity since its election.
     private static final class Reign {
         private final int elected;
         private int act = -1;
@@ -72,7 +73,7 @@ final class Pretenders {
         course.onAll(Observation.class).then((entry, _) -> see(entry));
     }
 
-    /// All of a run.
+    /// Analyses a whole run.
     static Pretenders of(Trace trace, SimTime end) {
         var course = new Course(trace);
         var pretenders = new Pretenders(course);
@@ -82,19 +83,18 @@ final class Pretenders {
         return pretenders;
     }
 
-    /// The times in which members were leaders that no longer were any, in the order in which they
-    /// ended.
+    /// The periods of stale leadership, in the order in which they ended.
     List<Pretence> pretences() {
         return pretences;
     }
 
-    /// Those who led against each other, in the order in which that ended.
+    /// The conflicts between leaders, in the order in which they ended.
     List<Clash> clashes() {
         return clashes;
     }
 
-    /// The first entry in which a leader and another act against each other while it is no leader
-    /// any more; if there is none, that with which it was over.
+    /// The first entry at which a stale leader conflicts with another leader; if there is none, the
+    /// entry that ended the stale period.
     int peace(Pretence pretence) {
         return clashes.stream()
                 .filter(clash -> List.of(clash.first, clash.second).contains(pretence.lead))
@@ -152,7 +152,7 @@ final class Pretenders {
         }
     }
 
-    /// A lease that was over may be renewed as long as no other member has it.
+    /// An expired lease may be renewed as long as no successor has been elected.
     private void renew(Lead lead, Trace.Entry entry) {
         var reign = reigns.get(lead);
         if (reign != null && !reign.isSucceeded) {
@@ -160,7 +160,7 @@ final class Pretenders {
         }
     }
 
-    /// While its node is paused, a leader does nothing.
+    /// Ends a stale period, because the leader's node is paused or its lease was renewed.
     private void rest(Lead lead, Trace.Entry entry) {
         var reign = reigns.get(lead);
         if (reign.since >= 0) {
@@ -220,14 +220,14 @@ final class Pretenders {
         }
     }
 
-    /// Whether a controller does something about partitions that have failed.
+    /// Whether the entry is a controller's action on failed shards.
     private static boolean isAct(Trace.Entry entry) {
         return Authorities.acts(entry)
                 || Aside.open(entry.what()) instanceof LockGranted
                 || Aside.open(entry.what()) instanceof PhaseEntered;
     }
 
-    /// The leader that acts, if others follow it.
+    /// The leader behind an action, if that leader has followers.
     private Optional<Lead> acting(Trace.Entry entry) {
         var term = mandates.get(Recovery.controllerOf(entry.actor()));
         return reigns.keySet().stream()

@@ -28,14 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A member that was well stopped itself, and that did more harm than what it reacted to: its
-/// partitions were up in truth, and so was a majority, when it was told that it had been declared
-/// failed, saw no quorum or lost its lease. It was of no use from then on, for longer than a
-/// partition may (`expect.slo`) and for longer than it had been out before, if it had been within
-/// the last bound.
+/// Diagnoses a healthy member that fenced itself and so did more harm than the event it reacted to.
+/// Its shards and a majority were actually up when it learned that it had been declared failed, saw
+/// no quorum or lost its lease. It then stayed unavailable for longer than `expect.slo`, and for
+/// longer than its previous outage if that ended within the liveness bound.
 ///
-/// A member that stops itself while it is cut off, or while most partitions are out, does what it
-/// should.
+/// A member that stops itself while it is cut off, or while most shards are down, acts correctly.
 @Definition(
         "a healthy member stops itself, causing a longer outage than the one it reacted to\n"
             + "a member stops itself (rejects all operations, pauses or exits) because it was"
@@ -44,10 +42,10 @@ import java.util.Optional;
             + " `expect.slo`, and for longer than it had been unavailable within the preceding B")
 public record SelfInflictedOutage() implements Diagnosis, OfTruth {
 
-    /// The member that stopped itself.
+    /// The evidence: the period in which the member had stopped itself.
     ///
-    /// @param stopped the entry with which it did
-    /// @param until the entry with which it was back, or one more than there are
+    /// @param stopped the entry at which it stopped
+    /// @param until the entry at which it returned, or the size of the trace
     public record Away(int stopped, int until) implements Certificate {
 
         @Override
@@ -75,12 +73,12 @@ public record SelfInflictedOutage() implements Diagnosis, OfTruth {
         }
     }
 
-    /// That a member stopped itself without need.
+    /// An unnecessary self-stop.
     ///
-    /// @param silence for how long it had been out before
+    /// @param silence the length of the member's preceding outage
     private record Stop(Trace.Entry entry, Duration silence) {}
 
-    /// What is true of a member.
+    /// The ground truth about one member.
     private static final class Member {
         private int partitions;
         private int down;
@@ -102,14 +100,14 @@ public record SelfInflictedOutage() implements Diagnosis, OfTruth {
             }
         }
 
-        /// @param bound how long ago an outage may be to be what it reacts to
+        /// @param bound how recent an outage must be to count as the reason for the stop
         private void stop(Trace.Entry entry, Duration bound) {
             boolean isRecent = !back.plus(bound).isBefore(entry.time());
             stop = Optional.of(new Stop(entry, isRecent ? silence : Duration.ZERO));
         }
     }
 
-    /// What is true of all members.
+    /// The ground truth about all members.
     private static final class Members {
         private final Duration bound;
         private final Map<NodeId, Member> members = new LinkedHashMap<>();
@@ -125,7 +123,7 @@ public record SelfInflictedOutage() implements Diagnosis, OfTruth {
             return members.computeIfAbsent(node, _ -> new Member());
         }
 
-        /// Whether a member that stops itself has no need to.
+        /// Whether a self-stop is unnecessary.
         boolean isWell(SelfStopped stop) {
             var member = of(stop.node());
             return majority

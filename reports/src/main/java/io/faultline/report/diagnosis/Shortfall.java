@@ -4,13 +4,14 @@ import io.faultline.kernel.SimTime;
 
 import java.util.stream.IntStream;
 
-/// Tests whether a stretch of windows has less [Throughput] than random arrivals explain.
+/// A statistical test of whether a range of time windows has lower [Throughput] than the baseline,
+/// beyond the variation that random arrivals explain.
 ///
-/// The *evidence* of a stretch is the log-likelihood ratio of two Poisson rates, that of the
-/// baseline and that of the stretch, against one common rate, divided by the dispersion of the
-/// counts. Chance gives evidence of `e` or more with a probability of at most `exp(-e)` (Chernoff's
-/// bound). A short baseline thus gives little evidence, and one that happened to exceed the offered
-/// load counts as that load.
+/// The *evidence* of a range is the log-likelihood ratio of two Poisson rates, the baseline's and
+/// the range's, against one common rate, divided by the dispersion of the counts. Randomness alone
+/// gives evidence of `e` or more with a probability of at most `exp(-e)` (Chernoff's bound). A
+/// short baseline thus gives little evidence, and a baseline that happened to exceed the offered
+/// load is capped at that load.
 public final class Shortfall {
 
     /// The evidence that one stretch, chosen in advance, needs: 3.25 standard deviations.

@@ -1,27 +1,28 @@
 package io.faultline.report.diagnosis;
 
-/// Where in a run something was looked for, and not found.
+/// The part of a run that a diagnosis searched without finding its failure mode: all of it, a
+/// limited part, or none. Worded in the check's result, so that "not found" is not overstated.
 ///
-/// @param where for people; empty if everywhere
-/// @param isNowhere whether it could not be looked for at all, so that nothing is known of it
+/// @param where a human-readable range or reason; empty for the whole run
+/// @param isNowhere whether the diagnosis could not be checked at all
 record Sought(String where, boolean isNowhere) {
 
-    /// In the whole run.
+    /// The whole run was searched.
     static final Sought EVERYWHERE = new Sought("", false);
 
-    /// In a part of the run.
+    /// A part of the run was searched.
     ///
     /// @param where as in `from 32.000s on`
     static Sought only(String where) {
         return new Sought(where, false);
     }
 
-    /// In no part of it.
+    /// Nothing was searched, for the given reason.
     static Sought nowhere(String why) {
         return new Sought(why, true);
     }
 
-    /// The finding of a judgement, as in `it was not found from 32.000s on`.
+    /// The text of the check's result, as in `not found; checked from 32.000s on`.
     @Override
     public String toString() {
         if (isNowhere) {

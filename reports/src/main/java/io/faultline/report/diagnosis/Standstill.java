@@ -17,19 +17,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Healthy partitions served no client for longer than they may (`expect.slo`), since operations
-/// were paused for the recovery of others. No fault concerned them, and they were not taken for
-/// failed.
+/// Diagnoses healthy shards that served no clients for longer than `expect.slo` because operations
+/// were paused for the recovery of other shards. No fault targeted the paused shards, and they were
+/// not declared failed.
 @Definition(
         "healthy shards are paused while other shards are recovered\n"
             + "shards that no fault targets and that are considered healthy are paused for longer"
             + " than `expect.slo` while other shards are recovered")
 public record Standstill() implements Diagnosis {
 
-    /// The partitions that stood still.
+    /// The evidence: the shards that were paused.
     ///
-    /// @param losses of service, in order of time
-    /// @param slo for how long a partition may serve no client
+    /// @param losses the losses of service, in order of time
+    /// @param slo the longest acceptable outage of a shard
     /// @param end when the run ended
     public record Stopped(List<Loss> losses, Duration slo, SimTime end) implements Certificate {
 
@@ -74,7 +74,7 @@ public record Standstill() implements Diagnosis {
                 .toList();
     }
 
-    /// Whether a closer look is worth its time.
+    /// A cheap precheck: whether any pause exceeded the SLO or never ended.
     static boolean isPausedForLong(History history) {
         var trace = history.trace();
         var slo = history.circumstances().slo();
@@ -82,7 +82,7 @@ public record Standstill() implements Diagnosis {
                 || trace.all(Paused.class).count() > trace.all(Resumed.class).count();
     }
 
-    /// The pauses of those who had nothing to do with a fault, in order of time.
+    /// The pauses of shards that no fault targeted, in order of time.
     private static List<Loss> needless(Trace trace, Service service) {
         Set<PartitionId> concerned = new HashSet<>(); // asked for members, never iterated
         trace.all(FaultInjected.class).forEach(fault -> concerned.addAll(fault.targets()));

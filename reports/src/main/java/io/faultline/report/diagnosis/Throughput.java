@@ -18,55 +18,54 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// How many operations were completed, second by second, against the usual: the time before the
-/// first fault. Where clients are actors, what counts is how many requests they had an answer to in
-/// time. A second is *low* if it has less than 90 % of the mean of the usual ones, and is more than
-/// three of their standard deviations below it.
+/// A run's throughput per time window, with a baseline taken before the first fault. It counts
+/// completed operations or, if clients are simulated as actors, requests answered in time. A window
+/// is *low* if it is below 90 % of the baseline's mean and more than three standard deviations
+/// below that mean.
 ///
-/// Where so little is asked for that chance leaves no second to be low, longer windows take the
-/// place of seconds.
+/// Windows last one second, or longer if the load is so light that random variation would hide
+/// every low window.
 ///
-/// Where the load changes, the usual is what was done under the load with which the run ends, when
-/// it was there first. If it never was before the first fault, a higher one stands for it, in
-/// proportion. After a peak of load nothing else has to go wrong for a system to be worse off than
-/// before, so the peak counts as a fault does.
+/// If the load changes, the baseline is the first period under the run's final load. If there is
+/// none before the first fault, a period of higher load is scaled down. A load peak alone can leave
+/// a system worse off than before, so a peak counts as a fault.
 ///
-/// @param usual what the others are compared with
-/// @param counts of every whole window of the run
-/// @param limit below what a window is low
-/// @param settled from when on clients want as much as at the end
+/// @param usual the baseline
+/// @param counts the count of every whole window of the run
+/// @param limit the count below which a window is low
+/// @param settled when the load reached its final level
 public record Throughput(Usual usual, List<Integer> counts, double limit, SimTime settled) {
 
-    /// In seconds; each is a multiple of the first.
+    /// Candidate window lengths in seconds; each is a multiple of the first.
     private static final List<Integer> WINDOWS = List.of(1, 2, 5, 10, 20, 30, 60);
 
     static final double SHARE = 0.9;
     private static final double DEVIATIONS = 3;
     private static final int LEAST_USUAL = 3;
 
-    /// Windows before anything went wrong.
+    /// The baseline: windows before the first fault.
     ///
-    /// @param seconds how long each is
-    /// @param from the first of them, counted from 0
-    /// @param counts how much was done in each
-    /// @param share how much clients want at the end, against then
+    /// @param seconds the length of a window
+    /// @param from the index of the first window, from 0
+    /// @param counts the count of each window
+    /// @param share the final load divided by the load during the baseline
     public record Usual(int seconds, int from, List<Integer> counts, double share) {
 
         public Usual {
             counts = List.copyOf(counts);
         }
 
-        /// How much is done in a window under the load of the end.
+        /// The expected count of a window under the final load.
         public double mean() {
             return share * counts.stream().mapToInt(count -> count).average().orElse(0);
         }
 
-        /// Below what a window is low.
+        /// The count below which a window is low.
         public double limit() {
             return Math.min(SHARE * mean(), mean() - DEVIATIONS * Math.sqrt(variance()));
         }
 
-        /// The variance of a window. If clients want less, chance leaves each request out or not.
+        /// The variance of a window's count. A lower load is modelled by random thinning.
         double variance() {
             double mean = mean();
             double variance =
@@ -77,12 +76,11 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
             return share * share * variance + (1 - share) * mean;
         }
 
-        /// The first window after them.
+        /// The first window after the baseline.
         public int end() {
             return from + counts.size();
         }
 
-        /// How long one is.
         public Duration window() {
             return Duration.ofSeconds(seconds);
         }
@@ -92,8 +90,8 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         counts = List.copyOf(counts);
     }
 
-    /// What a run was like; nothing if there are fewer than three windows to compare with, after
-    /// the very first, or so little was done in them that none could be low.
+    /// The throughput of a run; empty if the baseline has fewer than three windows after the very
+    /// first, or counts so small that no window could be low.
     public static Optional<Throughput> of(Trace trace, OfferedLoad offered, SimTime end) {
         var course = new Course(trace);
         var found = in(course, offered, end);
@@ -101,9 +99,9 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return found.get();
     }
 
-    /// As [#of], of a run that is over and is read afterwards.
+    /// Like [#of], but subscribes to a shared replay of a finished run.
     ///
-    /// @return what was found when it is read
+    /// @return the result, available once the trace has been read
     public static Supplier<Optional<Throughput>> in(
             Course course, OfferedLoad offered, SimTime end) {
         var trace = course.trace();
@@ -136,12 +134,12 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return Optional.empty();
     }
 
-    /// A time in which clients want the same all the time.
+    /// A period of constant load.
     private record Constant(SimTime from, SimTime to, double perSecond) {}
 
-    /// The times before the first fault in which clients want as much as at the end, or more; those
-    /// first that are closest to it, and of these the earliest. What comes after a change of the
-    /// load alone, up to the end, is what is to be judged.
+    /// The candidates for the baseline: periods before the first fault with at least the final
+    /// load, closest to that load first, then earliest first. In a run without faults, the period
+    /// after the last load change is the one under test, and is excluded.
     private static List<Constant> comparable(OfferedLoad load, Optional<SimTime> firstFault) {
         var constant = new ArrayList<Constant>();
         var levels = load.levels();
@@ -161,7 +159,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return constant;
     }
 
-    /// The very first window of such a time does not count.
+    /// Takes the baseline from a period, skipping its first window.
     private static Usual usual(List<Integer> counts, int window, Constant when, OfferedLoad load) {
         int from = (int) Math.ceilDiv(when.from.nanos(), nanos(window)) + 1;
         long to = Math.min(counts.size(), when.to.nanos() / nanos(window));
@@ -188,9 +186,9 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return counts;
     }
 
-    /// How many operations were completed, or requests answered, in each of the first windows.
+    /// The number of completed operations, or answered requests, in each of the first windows.
     ///
-    /// @param window how long each is, in seconds
+    /// @param window the length of a window, in seconds
     public static List<Integer> counts(Trace trace, int window, int windows) {
         var done = new Done(window, windows);
         for (var entry : trace.only(OperationCompleted.class, RequestObserved.class)) {
@@ -199,21 +197,21 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return done.counts();
     }
 
-    /// Counts what is done in the first windows of a run.
+    /// Counts completions per window.
     private static final class Done {
         private final long length;
         private final int[] completed;
         private final int[] answered;
         private boolean isAsked;
 
-        /// @param window how long each is, in seconds
+        /// @param window the length of a window, in seconds
         Done(int window, int windows) {
             length = nanos(window);
             completed = new int[windows];
             answered = new int[windows];
         }
 
-        /// Observations that are neither operations nor requests are not for it.
+        /// Accepts only observations of operations and requests.
         void see(Trace.Entry entry, Observation what) {
             boolean isCompleted = what instanceof OperationCompleted;
             isAsked |= !isCompleted;
@@ -230,7 +228,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         }
     }
 
-    /// When the first fault begins or is played, if one is.
+    /// The time of the first injected or scripted fault, if any.
     public static Optional<SimTime> firstFault(Trace trace) {
         for (var entry : trace.only(FaultInjected.class, ActionTaken.class)) {
             if (!(entry.what() instanceof ActionTaken action) || LastFault.isPlayed(action)) {
@@ -240,7 +238,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return Optional.empty();
     }
 
-    /// The same counts, of which only a fraction of the usual is expected.
+    /// The same counts, with the baseline scaled to the given fraction.
     Throughput scaled(double fraction) {
         var less = new Usual(usual.seconds, usual.from, usual.counts, usual.share * fraction);
         return new Throughput(less, counts, less.limit(), settled);

@@ -7,8 +7,8 @@ import io.faultline.report.course.Course;
 import java.util.HashSet;
 import java.util.Optional;
 
-/// Every bucket is served by its newest owner, which is up in truth. Buckets of partitions that are
-/// kept out count, too: others can take them over.
+/// A recovery goal: every bucket of keys is served by its newest owner, and that owner is actually
+/// up. Buckets of shards that a fault keeps down count too, because others can take them over.
 @Definition(
         "every bucket is served by its newest owner, which is actually up. This includes the"
             + " buckets of shards that a fault keeps down, because other shards can take them over")

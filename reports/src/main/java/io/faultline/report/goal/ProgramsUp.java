@@ -24,9 +24,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Each program that ran before the first fault runs, and as many programs listen on each port as
-/// then: it need not be the same ones. A program that has ended by itself with exit code 0 was
-/// done.
+/// A recovery goal for simulated programs: every program that was running before the first fault is
+/// running again, and each port has as many listeners as it had then, not necessarily the same
+/// programs. A program that exited with code 0 counts as finished.
 @Definition(
         "every program that was running before the first fault is running, and every port has as"
             + " many listeners as it had then. A program that exited with code 0 counts as"
@@ -34,7 +34,7 @@ import java.util.TreeSet;
             + " duration")
 public record ProgramsUp() implements Goal {
 
-    /// From here on the system chooses ports, so one is as good as another.
+    /// The first ephemeral port; all ephemeral ports count as one.
     private static final int CHOSEN = 32_768;
 
     @Override
@@ -53,7 +53,7 @@ public record ProgramsUp() implements Goal {
         return State.after(trace).lacking().isEmpty();
     }
 
-    /// Says also what is missing.
+    /// Adds the missing programs and listeners to the result.
     @Override
     public Judgement judge(Trace trace, Aftermath aftermath, SimTime due, String why) {
         var judgement = Goal.super.judge(trace, aftermath, due, why);
@@ -66,14 +66,14 @@ public record ProgramsUp() implements Goal {
                         .about(state.failed());
     }
 
-    /// What runs at a point of the trace, and what did before the first fault.
+    /// The programs running at a point of the trace, and those running before the first fault.
     private static final class State {
         private final SortedMap<String, SortedSet<Integer>> running = new TreeMap<>();
         private final SortedMap<String, Integer> exited = new TreeMap<>();
         private final SortedMap<String, String> hung = new TreeMap<>();
         private Optional<SortedMap<String, SortedSet<Integer>>> before = Optional.empty();
 
-        /// The last answer of [#isUp()], until an event may have changed it.
+        /// The cached result of [#isUp()], cleared by any event that may change it.
         private Optional<Boolean> isUp = Optional.empty();
 
         static State after(Trace trace) {
@@ -144,7 +144,7 @@ public record ProgramsUp() implements Goal {
                     .toList();
         }
 
-        /// What is not as it was, for people.
+        /// Human-readable differences from the state before the first fault.
         List<String> lacking() {
             var lacking = new ArrayList<String>();
             var wanted = new TreeMap<>(before.orElse(running));

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A page that is being written, in the style of all our pages.
+/// A builder for HTML reports. It escapes text, and wraps the content in a self-contained document
+/// with the shared style sheet, inline scripts and a content security policy.
 public final class Html {
 
     private static final int UNFINISHED_SECONDS = 4;
@@ -21,15 +22,15 @@ public final class Html {
 
     private Html() {}
 
-    /// A part of a page.
+    /// Starts an HTML fragment.
     public static Html part() {
         return new Html();
     }
 
-    /// A page. It is one file and fetches nothing, which its content security policy enforces.
+    /// Renders a document: one file that fetches nothing, as its content security policy enforces.
     ///
-    /// @param script the name of its script, if it has one
-    /// @param main what is to be seen on it
+    /// @param script the resource name of its script, if any
+    /// @param main writes the content
     public static String page(String title, Optional<String> script, Consumer<Html> main) {
         return page(
                 title,
@@ -39,10 +40,9 @@ public final class Html {
                 main);
     }
 
-    /// A page that a program on this machine serves: it may ask that program for more, and no
-    /// other.
+    /// Renders a document for a local server. It may fetch from that server only.
     ///
-    /// @param name the name of its style and its script
+    /// @param name the base name of its style sheet and script
     public static String served(String name, String title, Consumer<Html> main) {
         return page(
                 title,
@@ -55,8 +55,8 @@ public final class Html {
                 main);
     }
 
-    /// A page about something that goes on: it is loaded again every few seconds, until a page
-    /// takes its place that is not.
+    /// Renders a document about work in progress, which reloads itself every few seconds until the
+    /// final document replaces it.
     public static String unfinished(
             String title, String style, List<String> scripts, Consumer<Html> main) {
         var head = new Head("", refresh(UNFINISHED_SECONDS) + "\n");
@@ -67,15 +67,15 @@ public final class Html {
         return "<meta http-equiv=\"refresh\" content=\"" + seconds + "\">";
     }
 
-    /// What else a page has in its head.
+    /// Additional content of a document's head.
     ///
-    /// @param sources what it may ask for, as its content security policy says it
-    /// @param markup further elements
+    /// @param sources additional directives of the content security policy
+    /// @param markup additional elements
     private record Head(String sources, String markup) {
         static final Head NONE = new Head("", "");
     }
 
-    /// A page with scripts that read data.
+    /// Renders a document with scripts and embedded data.
     ///
     /// @param data JSON without any `<`, which scripts find in the element `run-data`
     public static String page(
@@ -125,12 +125,12 @@ public final class Html {
         return html.toString();
     }
 
-    /// Writes markup as it is.
+    /// Appends markup without escaping.
     public void raw(String markup) {
         html.append(markup);
     }
 
-    /// Writes text, with what would be markup in it made harmless.
+    /// Appends escaped text.
     public void text(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -144,7 +144,7 @@ public final class Html {
         }
     }
 
-    /// Writes markup with texts in it.
+    /// Appends markup with escaped arguments.
     ///
     /// @param markup has `%s` for each of the texts
     public void write(String markup, Object... texts) {
@@ -163,8 +163,7 @@ public final class Html {
         write("<%s>%s</%s>", name, text, name);
     }
 
-    /// Writes a cell of a table with a number, which names its column where the screen is too
-    /// narrow for columns.
+    /// Appends a numeric table cell, labelled with its column for screens too narrow for a table.
     public void number(String column, String value) {
         write("<td class=\"number\" data-column=\"%s\">%s</td>", column, value);
     }

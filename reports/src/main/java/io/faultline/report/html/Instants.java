@@ -6,27 +6,28 @@ import io.faultline.report.text.Quantity;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// How the page of a run writes instants: in seconds, as all results do; or, if the run takes an
-/// hour or more, by the clock: `1:00:10.000` for `3610.000s`. `timeline/data.js` does the same.
+/// Formats simulated timestamps in a run's HTML report: in seconds, as in all other results, or as
+/// clock time (`1:00:10.000` for `3610.000s`) if the run lasts an hour or more. `timeline/data.js`
+/// does the same.
 ///
-/// @param areByClock whether they are written by the clock
+/// @param areByClock whether timestamps are formatted as clock time
 public record Instants(boolean areByClock) {
 
     private static final long HOUR = Quantity.nanosPer("h");
     private static final Pattern INSTANT =
             Pattern.compile("(?i)\\b(at|from|to|until|since) (\\d+)(\\.\\d+)s\\b");
 
-    /// Of a run that ends then.
+    /// The format for a run that ends at the given time.
     public static Instants until(SimTime end) {
         return new Instants(end.nanos() >= HOUR);
     }
 
-    /// An instant.
+    /// Formats one timestamp.
     public String of(SimTime time) {
         return in("at " + time).substring(3);
     }
 
-    /// A sentence with its instants as pages have them, and no time finer than a millisecond.
+    /// Reformats the timestamps in a sentence, with no time finer than a millisecond.
     public String in(String sentence) {
         var text = Quantity.inMilliseconds(sentence);
         return areByClock

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Paints the drawings of a page by attributes as well as by classes. Servers that show files of
-/// others may forbid the style sheet of a page, as Jenkins does; attributes they cannot forbid, and
-/// where there is a style sheet, it has the last word.
+/// Copies the fill, stroke and opacity of CSS classes onto a report's SVG elements as presentation
+/// attributes. Charts then keep their colours on servers whose content security policy blocks style
+/// sheets, as Jenkins does. Where the style sheet is allowed, it overrides the attributes.
 ///
-/// @param attributes the attributes that stand for a class of the style sheet, in its light colours
+/// @param attributes the attributes for each class of the style sheet, in the light theme
 record Paint(List<Map.Entry<String, Map<String, String>>> attributes) {
 
     private static final Pattern COLOUR = Pattern.compile("(--[a-z0-9-]+): *(#[0-9a-f]+);");
@@ -23,10 +23,10 @@ record Paint(List<Map.Entry<String, Map<String, String>>> attributes) {
     private static final Pattern CLASS =
             Pattern.compile(" class=\"((?:[a-z]+ )*[fsc]-[a-z0-9-]+(?: [a-z0-9-]+)*)\"");
 
-    /// Reads a style sheet.
+    /// Parses a style sheet.
     static Paint of(String style) {
         var colours = new HashMap<String, String>(); // never iterated
-        // The colours for the dark follow those for the light.
+        // The dark theme's colours follow the light theme's.
         matches(COLOUR, "--", style).forEach(it -> colours.putIfAbsent(it.group(1), it.group(2)));
         var attributes = new ArrayList<Map.Entry<String, Map<String, String>>>();
         matches(RULE, ".", style)
@@ -58,8 +58,8 @@ record Paint(List<Map.Entry<String, Map<String, String>>> attributes) {
         return painted.append(markup.substring(copied)).toString();
     }
 
-    /// The matches of a pattern that all begin with the same text. To look for that text takes a
-    /// fraction of the time that it takes to try the pattern everywhere.
+    /// Finds the matches of a pattern that has a literal prefix. Searching for the prefix is much
+    /// faster than trying the pattern at every position.
     private static List<MatchResult> matches(Pattern pattern, String beginning, String text) {
         var matches = new ArrayList<MatchResult>();
         var matcher = pattern.matcher(text);

@@ -6,33 +6,35 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Timelines of several runs on one page: they show the same stretch and the same instant.
+/// Renders the interactive timelines of several runs in one HTML report, synchronised to the same
+/// time range and cursor. Also assembles the timeline script for the report of a single run.
 ///
 /// @param runs at least one
-/// @param alike the names of partitions of which all runs tell the same; their rows are folded away
+/// @param alike the shards whose history is the same in all runs; their rows are collapsed
 public record SharedClock(List<Told> runs, List<String> alike) {
 
-    /// All that timelines of runs consist of but [#FOR_ONE].
+    /// The script files common to all timelines.
     private static final List<String> PARTS =
             List.of("data", "lanes", "drawing", "curves", "moving", "cluster", "moments");
 
-    /// Run by the page of a run, which also lists its events.
+    /// The entry script of a single run's report, which also lists the run's events.
     private static final String FOR_ONE = "search";
 
-    /// Run by a page of several runs.
+    /// The entry script of a report with several runs.
     private static final String FOR_SEVERAL = "several";
 
     private static final String BEGIN = "<script type=\"application/json\" id=\"run-data\">";
     private static final String END = "</script>";
 
-    /// What the page of a run tells.
+    /// One run's timeline.
     ///
-    /// @param name what the run is called beside the others
-    /// @param data of its timeline, as JSON without any `<`
-    /// @param nanos when it ended
+    /// @param name the run's label
+    /// @param data the timeline's data, as JSON without any `<`
+    /// @param nanos when the run ended
     public record Told(String name, String data, long nanos) {}
 
-    /// The data of the timeline on the page of a run, which may be of an earlier version.
+    /// Extracts the timeline data from a run's HTML report, which an earlier version may have
+    /// written.
     public static Optional<String> dataOf(String page) {
         int begin = page.indexOf(BEGIN);
         int end = page.indexOf(END, Math.max(0, begin));
@@ -41,12 +43,12 @@ public record SharedClock(List<Told> runs, List<String> alike) {
                 : Optional.of(page.substring(begin + BEGIN.length(), end).replace("<", "\\u003c"));
     }
 
-    /// The script of the page of one run.
+    /// The script of a single run's report.
     public static String scriptOfOne() {
         return script(FOR_ONE, "\"\"");
     }
 
-    /// The parts share one scope for each run, which is closed to other scripts.
+    /// Concatenates the script files into one private scope per run.
     private static String script(String last, String runs) {
         return IntStream.rangeClosed(0, PARTS.size())
                 .mapToObj(i -> i < PARTS.size() ? PARTS.get(i) : last)
@@ -58,7 +60,7 @@ public record SharedClock(List<Told> runs, List<String> alike) {
                                 "});\n"));
     }
 
-    /// A page that has them.
+    /// Renders a document with the styles and scripts that the timelines need.
     public String page(String title, Consumer<Html> main) {
         var ids =
                 IntStream.rangeClosed(1, runs.size())
@@ -75,7 +77,7 @@ public record SharedClock(List<Told> runs, List<String> alike) {
                 main);
     }
 
-    /// Writes them, one below the other.
+    /// Writes the timelines, one below the other.
     public void write(Html html) {
         long end = runs.stream().mapToLong(Told::nanos).max().orElseThrow();
         for (int i = 0; i < runs.size(); i++) {

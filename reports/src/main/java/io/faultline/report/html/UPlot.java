@@ -5,7 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 
-/// The library that draws the curves of a page, as its jar has it, with its licence.
+/// Loads the script, style sheet and licence of the uPlot charting library from its WebJar, for
+/// inlining into HTML reports.
 public final class UPlot {
 
     private static final String POM = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";

@@ -26,7 +26,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Decides which fault is charged with a harm. docs/guide/impact.md states the rules.
+/// Attributes outages, failed requests and data loss to the fault injection that caused them, for
+/// the impact report. It follows the trace's causal chain where there is one, and otherwise picks
+/// the most recently active fault. docs/guide/impact.md states the rules.
 final class Attribution {
 
     /// Stands for no fault.

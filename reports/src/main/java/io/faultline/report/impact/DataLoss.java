@@ -2,13 +2,13 @@ package io.faultline.report.impact;
 
 import java.time.Duration;
 
-/// Data that was lost permanently.
+/// The amount of data that a simulated system lost permanently, as shown in the impact report.
 ///
 /// @param buckets buckets whose last copy is gone
 /// @param keys keys whose last replica is gone
 /// @param acknowledged acknowledged writes, votes and log entries that a node forgot or discarded
 /// @param writes the longest window of writes that the new owner of a bucket did not have
-/// @param work the longest stretch of work that a return to a checkpoint undid
+/// @param work the longest period of work that a rollback to a checkpoint undid
 public record DataLoss(long buckets, long keys, long acknowledged, Duration writes, Duration work) {
 
     /// No loss.

@@ -17,8 +17,8 @@ import io.faultline.report.course.Leaders;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Measures how the system notices faults: how long it takes to detect them, and how long it is
-/// without a leader.
+/// Measures, for the impact report, the time to detect each injected fault and the time for which
+/// the cluster has no leader.
 final class Detections {
 
     private final ShardStates states;

@@ -8,7 +8,8 @@ import io.faultline.report.impact.Injection.Period;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One uninterrupted outage of a shard while it is being read. Times are in nanoseconds.
+/// The mutable record of one uninterrupted outage of a shard, built up while the trace is replayed.
+/// The outage can be split between successive faults. Times are in nanoseconds.
 final class Downtime {
 
     final long from;
@@ -63,7 +64,7 @@ final class Downtime {
         }
     }
 
-    /// Whether clients contradict it: some were served, and none failed.
+    /// Whether clients refute the outage: some were served, and none failed.
     boolean isRefuted() {
         return failedRequests == 0 && (!isCertain && wasServed || isMasked && !isKeyFailed);
     }

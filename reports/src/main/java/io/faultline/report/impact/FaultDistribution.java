@@ -17,18 +17,19 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
-/// The rows of one fault in many runs. Each row adds one sample to each distribution.
+/// The distribution of one fault's impact over many runs. Each run's [FaultImpact] (a row) adds one
+/// sample to each component.
 ///
-/// @param target what it hit; empty unless that is the same in all runs
-/// @param detected the longest time to detection, where it was detected
-/// @param serviceBack for each way in which service came back, the time that belongs to it; 0 where
-///   none does
+/// @param target the fault's target; empty unless it is the same in all runs
+/// @param detected the longest time to detection, in the rows where the fault was detected
+/// @param serviceBack for each way in which service returned, the time that it took; 0 where no
+///   time applies
 /// @param shards how many shards were unavailable
 /// @param outage the longest outage
-/// @param leaderless the longest time without a leader, where there was one
+/// @param leaderless the longest time without a leader, in the rows that lost one
 /// @param failedRequests how many requests failed
-/// @param losses in how many rows data was lost
-/// @param lost all of that data
+/// @param losses the number of rows with data loss
+/// @param lost the total data loss
 record FaultDistribution(
         String target,
         Samples detected,

@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Computes the [Impact] of a run in the pass over its trace that metrics share.
+/// Computes the [Impact] of a run's faults (outages, detection times, failed requests, data loss)
+/// by subscribing to the single replay of the trace that all metrics share.
 public final class ImpactReader {
 
     private final Duration slo;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Puts the impact of one run into words.
+/// Formats the [Impact] of one run as an [ImpactTable] of human-readable text.
 public final class ImpactWording {
 
     private static final MathContext THREE_DIGITS = new MathContext(3);
@@ -110,7 +110,7 @@ public final class ImpactWording {
                         : "");
     }
 
-    /// @param after the time that belongs to it, in words
+    /// @param after the formatted time until service returned
     static String back(ServiceBack how, String after) {
         return switch (how) {
             case UNINTERRUPTED -> "no outage";

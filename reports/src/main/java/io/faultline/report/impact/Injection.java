@@ -13,10 +13,11 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// One injection of a fault, and the harm charged to it so far. Times are in nanoseconds.
+/// One injection of a fault, with the outages, failed requests and data loss attributed to it so
+/// far while the trace is replayed. Times are in nanoseconds.
 final class Injection {
 
-    /// In place of a time that has not come.
+    /// Marks a time that has not been reached.
     static final long NOT_YET = -1;
 
     /// The number of the injection that stands for no fault.

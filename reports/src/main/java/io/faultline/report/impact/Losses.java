@@ -17,7 +17,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Charges lost data to faults.
+/// Collects data loss from a trace for the impact report (lost buckets and keys, rolled-back work,
+/// forgotten acknowledged writes) and attributes each loss to a fault injection.
 final class Losses {
 
     private final ShardStates states;

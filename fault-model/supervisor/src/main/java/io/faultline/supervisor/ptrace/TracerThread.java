@@ -4,8 +4,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/// The one thread from which Linux accepts `ptrace` requests for a host's guests. Callers hand it a
-/// task and wait, so only one of the two runs at a time. When it ends, Linux kills the guests.
+/// The dedicated thread that issues all `ptrace` requests for one host's native guest processes;
+/// Linux accepts them only from the tracer thread. A caller submits a task and blocks, so only one
+/// of the two threads runs at a time. When this thread ends, Linux kills the guests.
 public final class TracerThread {
     private static final long WATCH_PERIOD_MILLIS = 10;
 
@@ -39,7 +40,7 @@ public final class TracerThread {
         }
     }
 
-    /// Runs a task on this thread, and throws what it throws.
+    /// Runs a task on the tracer thread and rethrows its exception, if any.
     public void run(Runnable next) {
         if (Thread.currentThread() == thread) {
             next.run();

@@ -1,2 +1,3 @@
-/// The real side of the supervisor: system calls of this JVM, and control over traced threads.
+/// The supervisor's access to the real Linux kernel: system calls made by this JVM, and `ptrace`
+/// control over guest threads.
 package io.faultline.supervisor.ptrace;
