@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Remembers values that are computed from files, until one of the files changes. Every run of a
-/// search asks the same questions about the same jars.
+/// Memoises values that are computed from files, and recomputes a value when the size, modification
+/// time or inode of one of its files changes. Without it, every run of a search would inspect the
+/// same jars again.
 final class FileMemo<K, V> {
 
     private final Map<K, Entry<V>> entries = new ConcurrentHashMap<>();
 
     private record Entry<V>(List<Version> versions, V value) {}
 
-    /// @param inode tells apart builds that give their files a fixed time
+    /// @param inode distinguishes the outputs of builds that give their files a fixed timestamp
     private record Version(long size, FileTime modified, Object inode) {
 
         static final Version MISSING = new Version(-1, null, null);
@@ -33,7 +34,7 @@ final class FileMemo<K, V> {
         }
     }
 
-    /// @param files all that the value depends on, whether they exist or not
+    /// @param files all files that the value depends on, whether they exist or not
     V get(K key, List<Path> files, Supplier<V> computation) {
         var versions = files.stream().map(Version::of).toList();
         var entry = entries.get(key);

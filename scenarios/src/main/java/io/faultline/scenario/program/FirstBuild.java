@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Finds the settings with which a project builds, for `init`.
+/// The first build of a user's Maven or Gradle project, run by `faultline init` to discover working
+/// build settings: the JDK version and extra build arguments.
 ///
-/// @param project with these settings
-/// @param modules what the build has produced
+/// @param project the project with the discovered settings
+/// @param modules the modules that the build produced
 public record FirstBuild(Project project, List<ProjectModule> modules) {
 
     private static final List<Integer> LONG_TERM_RELEASES = List.of(17, 21, 25);

@@ -12,8 +12,8 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Builds a Gradle project. An init script adds the task that reports the class paths, so the
-/// project needs no plugin.
+/// Builds a user's Gradle project to obtain the class paths of the programs under test. An init
+/// script adds the task that reports the class paths, so the project needs no plugin.
 final class GradleBuild extends ProjectBuild {
 
     private static final String SCRIPT = "class-path.gradle";
@@ -109,7 +109,7 @@ final class GradleBuild extends ProjectBuild {
         return ProjectModule.split(report.getProperty(key, "")).stream();
     }
 
-    /// A compiler's error, or else Gradle's account of the failure.
+    /// The first compiler error, or else Gradle's "What went wrong" section.
     @Override
     Optional<String> firstError(List<String> output) {
         var account =

@@ -14,8 +14,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds what a Gradle build depends on, besides the task inputs that Gradle reports. A script can
-/// read any file, so every string in it is taken for a possible path.
+/// Finds the files that a Gradle build depends on, beyond the task inputs that Gradle reports, so
+/// that a cached build is invalidated when they change. A script can read any file, so every string
+/// literal in a script is treated as a possible path.
 final class GradleLayout {
 
     private static final String PROPERTIES = "gradle.properties";
@@ -30,7 +31,7 @@ final class GradleLayout {
 
     private GradleLayout() {}
 
-    /// @param reported what an earlier build reported
+    /// @param reported the layout that an earlier build reported
     static BuildLayout of(Path root, BuildEnvironment environment, BuildLayout reported) {
         var homes =
                 Stream.concat(
@@ -107,7 +108,7 @@ final class GradleLayout {
         return suffixes.stream().anyMatch(file.toString()::endsWith);
     }
 
-    /// Adds what a script names, and what the scripts that it applies name.
+    /// Adds the paths that a script names, following applied scripts recursively.
     private static void addNamed(
             Path script, Path root, SortedSet<Path> scripts, SortedSet<Path> inputs) {
         var named =

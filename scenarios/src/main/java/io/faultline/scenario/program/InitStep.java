@@ -6,8 +6,8 @@ import io.faultline.scenario.format.Literal;
 import java.util.List;
 import java.util.Optional;
 
-/// A command that runs to completion before a program first starts, with the program's class path,
-/// environment and files.
+/// A set-up step of a program in a scenario, such as a database migration. Runs to completion
+/// before the program first starts, with the program's class path, environment and files.
 public record InitStep(
         @Setting("the main class; default: the program's") Optional<String> main,
         @Setting("the arguments of main") List<Literal> arguments,

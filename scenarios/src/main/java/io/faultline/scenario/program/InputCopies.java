@@ -20,11 +20,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Copies of a scenario's sources, jars and directories, in `inputs/` beside its file.
+/// Copies the sources, jars and directories that a scenario refers to into `inputs/` next to the
+/// scenario file, so that the file can be moved out of its project.
 ///
-/// A copy stands in for an original that the file no longer finds, because it was moved out of its
-/// project. While the original is found it is used, so that a fix to it takes effect. The files are
-/// copied once; further directories get hard links to those copies.
+/// A copy is used only if the original can no longer be found, so that a fix to the original takes
+/// effect. The files are copied once; further directories get hard links to those copies.
 public final class InputCopies {
 
     public static final String DIRECTORY = "inputs";
@@ -90,10 +90,11 @@ public final class InputCopies {
         }
     }
 
-    /// The copy, if there is one and it must replace what a path resolves to.
+    /// The copy to use instead of a resolved path; empty if there is no copy or the original is
+    /// found.
     ///
-    /// @param written the path as the scenario file has it
-    /// @param directory that of the file
+    /// @param written the path as written in the scenario file
+    /// @param directory the directory of the scenario file
     static Optional<Path> replacing(Path resolved, Path written, Path directory) {
         return Optional.of(written)
                 .filter(it -> it.isAbsolute() || it.startsWith(".."))
@@ -111,7 +112,8 @@ public final class InputCopies {
         return copy.toAbsolutePath().normalize();
     }
 
-    /// A path such as `../..` names some directory wherever the file is, so entries must match.
+    /// A path such as `../..` resolves to some directory wherever the file is, so a directory
+    /// counts as the original only if it has most of the copy's entries.
     private static boolean isOriginal(File resolved, File copy) {
         var names = copy.list();
         if (names == null || !resolved.isDirectory()) {
@@ -121,7 +123,7 @@ public final class InputCopies {
         return 2 * shared > names.length || names.length == 0;
     }
 
-    /// Collects the entries of an input, until their size exceeds the room that is left.
+    /// Collects the entries of an input, until their size exceeds the remaining budget.
     private static final class Tree extends SimpleFileVisitor<Path> {
         private final Path root;
         private final List<Path> found = new ArrayList<>();

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks the JVM options of one scenario where they are written, and remarks on the ignored ones.
+/// Validates the JVM options in a scenario (`jvmOptions` and variables such as
+/// `JAVA_TOOL_OPTIONS`). Reports invalid options at their position in the file, and lists the
+/// options that have no effect in simulation.
 public final class JvmOptionSettings {
 
     private static final String KEY = "jvmOptions";

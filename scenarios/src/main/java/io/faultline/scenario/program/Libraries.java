@@ -13,11 +13,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Libraries from Maven repositories. The user's own Maven resolves them and their dependencies, so
-/// its mirrors and credentials apply.
+/// The Maven libraries of a program in a scenario, resolved to a cached class path. The user's own
+/// Maven resolves them and their dependencies from a generated POM, so the user's mirrors and
+/// credentials apply.
 ///
-/// @param artifacts each as `group:artifact:version`, or without a version that a BOM has
-/// @param boms each as `group:artifact:version`; the first that has a version decides
+/// @param artifacts each as `group:artifact:version`; the version may be omitted if a BOM has it
+/// @param boms each as `group:artifact:version`; the first BOM that lists an artifact wins
 /// @param exclusions each as `group:artifact`
 public record Libraries(List<String> artifacts, List<String> boms, List<String> exclusions) {
 
@@ -55,9 +56,10 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
         this(artifacts, List.of(), List.of());
     }
 
-    /// The libraries of a scenario's list.
+    /// Groups the entries of a scenario's `libraries` list.
     ///
-    /// @throws IllegalArgumentException if the entries do not fit together
+    /// @throws IllegalArgumentException if there is no artifact, or one lacks both a version and a
+    ///   BOM
     public static Libraries of(List<Library> entries) {
         return new Libraries(
                 all(entries, Library::artifact),
@@ -74,9 +76,9 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
         return artifact.split(":").length < COORDINATES.size();
     }
 
-    /// Their jars, as a class path. It is cached, because Maven takes seconds to resolve it.
+    /// The resolved jars, as a class path. The result is cached, because Maven takes seconds.
     ///
-    /// @throws IllegalArgumentException if Maven cannot resolve them
+    /// @throws IllegalArgumentException if Maven cannot resolve the libraries
     public String classPath() {
         return classPath(BuildEnvironment.current());
     }

@@ -6,7 +6,8 @@ import io.faultline.model.Shorthand;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An entry of `libraries`: an artifact, or a BOM or an exclusion that applies to the whole list.
+/// An entry of a scenario's `libraries` list: a Maven artifact, or a BOM or an exclusion that
+/// applies to the whole list.
 @Shorthand("artifact")
 public record Library(
         @Setting(

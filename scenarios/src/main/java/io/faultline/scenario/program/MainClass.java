@@ -24,16 +24,17 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// The class with which a program begins.
+/// The main class of a program under test. Inspects class files, without loading them, to verify
+/// that the class exists and has a `main` method, and to discover candidate main classes.
 ///
-/// @param name its full name
-/// @param places jars and folders where it is looked for
+/// @param name the fully qualified class name
+/// @param places the jars and directories to search
 public record MainClass(String name, List<Path> places) {
 
     private static final String CLASS = ".class";
     private static final FileMemo<MainClass, Optional<byte[]>> CLASS_FILES = new FileMemo<>();
 
-    /// The full name of the one that a jar names in its manifest.
+    /// The `Main-Class` attribute of a jar's manifest.
     static Optional<String> namedBy(Path place) {
         try (var jar = new JarFile(place.toFile())) {
             return Optional.ofNullable(jar.getManifest())
@@ -43,8 +44,8 @@ public record MainClass(String name, List<Path> places) {
         }
     }
 
-    /// The classes with a `main` in some directories, by name. If one is a Spring Boot application,
-    /// the others are tools.
+    /// The names of the classes with a `main` method in some directories, sorted. If there are
+    /// Spring Boot applications among them, the other classes are assumed to be tools and omitted.
     static List<String> candidates(List<Path> directories) throws IOException {
         var found = new TreeMap<String, ClassModel>();
         for (var file : directories.stream().flatMap(it -> ClassPath.files(it).stream()).toList()) {
@@ -62,7 +63,7 @@ public record MainClass(String name, List<Path> places) {
         return applications.isEmpty() ? List.copyOf(found.keySet()) : applications;
     }
 
-    /// Whether it uses Faultline's Java clients, which its class path does not contain.
+    /// Whether the class uses Faultline's Java clients, and its class path does not contain them.
     public boolean lacksClients() {
         return find(name).filter(it -> refersTo(it, SourceFile.CLIENTS + "/")).isPresent()
                 && find(Entries.class.getName()).isEmpty();
@@ -81,7 +82,7 @@ public record MainClass(String name, List<Path> places) {
                 ClassLoader.getPlatformClassLoader());
     }
 
-    /// What is wrong with it, if anything is.
+    /// The reason why the class cannot be started; empty if it can.
     public Optional<String> mistake() {
         var type = find(name);
         if (type.isEmpty()) {
@@ -147,7 +148,7 @@ public record MainClass(String name, List<Path> places) {
                 .anyMatch(it -> it.equals("([Ljava/lang/String;)V") || it.equals("()V"));
     }
 
-    /// The names of all classes that could be meant.
+    /// The names of all classes on the class path, for spelling suggestions.
     private List<String> all() {
         return places.stream()
                 .flatMap(MainClass::files)

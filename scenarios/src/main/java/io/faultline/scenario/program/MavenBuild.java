@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
-/// Builds a Maven project, together with the modules of its reactor that it depends on.
+/// Builds a user's Maven project, together with the reactor modules that it depends on, to obtain
+/// the class paths of the programs under test. The class paths come from
+/// `dependency:build-classpath`.
 final class MavenBuild extends ProjectBuild {
 
     /// Separates the directories in the path of a module's class path file.

@@ -10,9 +10,10 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 
-/// A way to start Maven.
+/// The command line that starts Maven: the installed `mvn`, or else an `mvnw` wrapper found near
+/// the user's projects.
 ///
-/// @param directory the working directory. Older wrappers find their files only from their project.
+/// @param directory the working directory; older wrappers find their files only from their project
 record MavenCommand(List<String> words, Path directory) {
 
     private static final String SUFFIX =
@@ -43,7 +44,7 @@ record MavenCommand(List<String> words, Path directory) {
                 .or(() -> directories.flatMap(MavenCommand::wrappers).findFirst());
     }
 
-    /// A wrapper of another user does not count, because anyone can put one in `/tmp`.
+    /// Ignores a wrapper owned by another user, because anyone can put one in `/tmp`.
     private static Stream<MavenCommand> wrappers(Path start) {
         return ProjectBuild.upwardsFrom(start)
                 .map(directory -> directory.resolve("mvnw" + SUFFIX))

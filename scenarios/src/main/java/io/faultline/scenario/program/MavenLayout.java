@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds what a Maven build depends on, without running Maven. It considers all profiles, and takes
-/// every value in a POM for a possible path, so it finds too much rather than too little.
+/// Finds the files that a Maven build depends on, without running Maven, so that a cached build is
+/// invalidated when they change. Over-approximates: all profiles are considered, and every value in
+/// a POM is treated as a possible path.
 final class MavenLayout {
 
     private static final List<String> ARGUMENT_VARIABLES =
@@ -51,7 +52,7 @@ final class MavenLayout {
         }
     }
 
-    /// @param reported what an earlier build reported
+    /// @param reported the layout that an earlier build reported
     static BuildLayout of(
             Path root, List<String> arguments, BuildEnvironment environment, BuildLayout reported) {
         return new MavenLayout(root, arguments, environment, reported).read();
@@ -158,7 +159,8 @@ final class MavenLayout {
         return documents.computeIfAbsent(file, Pom::new);
     }
 
-    /// Maven takes the parent from the repository unless the POM at the relative path is it.
+    /// Locates the parent POM. As in Maven, the POM at the relative path wins if it matches;
+    /// otherwise the repository is searched.
     private Optional<Path> parent(Pom pom) {
         var local = pom.parentFile();
         add(Role.SCRIPT, local.stream());

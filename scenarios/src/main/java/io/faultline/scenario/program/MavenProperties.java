@@ -24,8 +24,8 @@ record MavenProperties(
 
     private static final int MAX_EXPANSIONS = 64;
 
-    /// An unknown directory is taken for the top of the build, because that is what plugins most
-    /// often put into a property.
+    /// All expansions of a text. An unknown property before a `/` is assumed to be the build's root
+    /// directory, because that is what plugins most often put into a property.
     Stream<String> expand(String text) {
         return expand(text, MAX_STEPS, true).limit(MAX_EXPANSIONS);
     }

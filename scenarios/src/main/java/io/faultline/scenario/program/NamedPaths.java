@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the existing files and directories that a value in a build file may stand for.
+/// Finds the existing files and directories that a string in a Maven or Gradle build file may refer
+/// to. These paths are treated as inputs of the build when deciding whether to rebuild.
 final class NamedPaths {
 
     private NamedPaths() {}

@@ -30,13 +30,14 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 
-/// The layout that a Maven POM or settings file declares. Dependencies are left to Maven, which
-/// also reports a file that cannot be read.
+/// Reads a Maven POM or settings file with XPath to find its modules, parent, properties, output
+/// directories and possible input paths. Dependency resolution is left to Maven. An unreadable file
+/// is treated as empty, since Maven reports it.
 final class Pom {
 
     static final String NAME = "pom.xml";
 
-    /// Elements in which nothing is a path that compiling reads.
+    /// Elements that never name an input of compilation.
     private static final Set<String> WITHOUT_INPUTS =
             Set.of(
                     ("groupId artifactId version id name description url goal phase scope modules"
@@ -65,7 +66,7 @@ final class Pom {
 
     /// The text of an element or attribute.
     ///
-    /// @param isSource whether the element's name says that the build reads what it names
+    /// @param isSource whether the element's name indicates that the text names an input
     record Value(String text, boolean isSource) {}
 
     private final Path directory;
@@ -100,12 +101,12 @@ final class Pom {
         }
     }
 
-    /// Its directory and those of its modules at any depth, without the modules of profiles.
+    /// The directories of this project and its modules at any depth, except modules in profiles.
     Set<Path> activeModules() {
         return modules("/project/modules/module | /project/subprojects/subproject");
     }
 
-    /// Its directory and those of its modules at any depth, in any profile.
+    /// The directories of this project and its modules at any depth, in any profile.
     Set<Path> allModules() {
         return modules("//modules/module | //subprojects/subproject");
     }
@@ -216,7 +217,7 @@ final class Pom {
         return element.getTextContent().strip();
     }
 
-    /// Whether it names a dependency or plugin, in any profile.
+    /// Whether the POM declares a dependency or plugin, in any profile.
     boolean hasArtifact(String artifact) {
         return texts("//dependency/artifactId | //plugin/artifactId").contains(artifact);
     }
@@ -234,7 +235,7 @@ final class Pom {
                 .findFirst();
     }
 
-    /// The version of Java that its properties name.
+    /// The Java version that the POM's properties specify.
     Optional<Integer> javaVersion() {
         return texts(
                         "/project/properties/*[name()='maven.compiler.release' or"

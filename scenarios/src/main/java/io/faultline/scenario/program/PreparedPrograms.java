@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The programs of a scenario after their libraries are resolved and their code is compiled.
+/// The programs of a scenario, ready to launch: their libraries are resolved, their code is
+/// compiled, and the server for each service is chosen.
 ///
 /// @param settings by program name. Except for services and commands, every version has a main
 ///   class and a plain class path
@@ -20,7 +21,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
     }
 
-    /// Builds whatever is not yet in the cache.
+    /// Prepares the programs, building anything that is not yet cached.
     ///
     /// @throws IllegalArgumentException if a program cannot be built
     public static PreparedPrograms of(List<ProgramCode> programs) {

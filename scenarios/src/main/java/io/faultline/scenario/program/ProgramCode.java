@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The code of one version of a program. Its libraries are resolved, and its project or source file
-/// is compiled, only when a method needs them.
+/// The code of one version of a program under test, with methods to validate it and compute its
+/// class path. Libraries are resolved, and the project or source file is compiled, lazily.
 ///
-/// @param version empty for the one that the program starts with
-/// @param settings including those inherited through `like`
-/// @param source the source file that provides its classes, if one does
+/// @param version empty for the version that the program starts with
+/// @param settings the program's settings, including those inherited through `like`
+/// @param source the source file that provides the program's classes, if any
 public record ProgramCode(
         String name,
         Optional<String> version,
@@ -29,7 +29,7 @@ public record ProgramCode(
         return main.endsWith(SourceFile.SUFFIX);
     }
 
-    /// This version, and then those to which it can switch.
+    /// This version, followed by the versions to which a restart can switch.
     public Stream<ProgramCode> allVersions() {
         return Stream.concat(Stream.of(this), settings.versionNames().stream().map(this::in));
     }
@@ -48,22 +48,22 @@ public record ProgramCode(
                 shared);
     }
 
-    /// Its jars and directories, without the classes of its source file.
+    /// The class path entries, without the classes compiled from the source file.
     public List<Path> places() {
         return shared.places(settings);
     }
 
-    /// The jars and directories that the scenario or the command line names for it.
+    /// The class path entries that the scenario or the command line specifies.
     public List<Path> givenPlaces() {
         return ClassPath.of(givenClassPath(), "classPath").places();
     }
 
-    /// Its source file and the others that this file uses.
+    /// The source file and the other source files that it uses.
     public Stream<Path> sourceFiles() {
         return sourceFile().stream().flatMap(file -> file.used().stream());
     }
 
-    /// Why its libraries cannot be resolved, if they cannot.
+    /// The reason why the libraries cannot be resolved; empty if they can.
     public Optional<String> missingLibraries() {
         try {
             shared.specified(settings);
@@ -120,9 +120,9 @@ public record ProgramCode(
         }
     }
 
-    /// Its settings with a main class and a plain class path.
+    /// Builds the code, and returns settings with a main class and a plain class path.
     ///
-    /// @throws IllegalArgumentException if it cannot be built
+    /// @throws IllegalArgumentException if the build fails
     ProgramSettings compile() {
         var compiled = sourceFile().map(SourceFile::compile);
         var main =

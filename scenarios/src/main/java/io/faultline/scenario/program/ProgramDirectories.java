@@ -9,10 +9,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// The root directories of the programs and clients of one run.
+/// Creates the temporary directories that serve as file system roots for the simulated programs and
+/// clients of one run, and fills them with their initial files.
 ///
-/// A JVM executes one such run at a time. Its directories remain after it, until the next run
-/// begins or the JVM exits.
+/// A JVM executes one such run at a time. The directories remain until the next run begins or the
+/// JVM exits.
 public final class ProgramDirectories {
 
     private static final String PREFIX = "faultline-";
@@ -36,7 +37,7 @@ public final class ProgramDirectories {
         return new ProgramDirectories();
     }
 
-    /// Whether a directory is that of the programs of this or another JVM.
+    /// Whether a directory holds the program roots of this or another Faultline JVM.
     static boolean contain(Path directory) {
         return PLACE.getParent().equals(directory.getParent())
                 && directory.getFileName().toString().startsWith(PREFIX);

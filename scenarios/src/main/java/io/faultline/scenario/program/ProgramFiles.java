@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What lies in the folder of a program when a run begins. Each run has a copy of its own.
+/// The `files` setting of a program: the initial contents of its working directory, copied from a
+/// directory or given inline. Each run gets a private copy.
 @Shorthand("folder")
 public record ProgramFiles(
         @Setting("a directory whose contents are copied; default: none") Optional<String> folder,
@@ -25,7 +26,7 @@ public record ProgramFiles(
         }
     }
 
-    /// These files, and those of a program that is like this one.
+    /// Merges these files over the files inherited through `like`.
     ProgramFiles besides(ProgramFiles others) {
         var all = new TreeMap<>(others.texts);
         all.putAll(texts);

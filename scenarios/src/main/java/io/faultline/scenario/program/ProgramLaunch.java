@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Combines a program's JVM options, manifest and agents, as the `java` command does.
+/// Computes how a simulated Java program is launched: combines its JVM options, option environment
+/// variables, jar manifest and Java agents, as the `java` command does.
 ///
 /// @param sharedOptions the `jvmOptions` of all programs
 /// @param sharedAssertions the `enableAssertions` of all programs
@@ -43,7 +44,7 @@ public record ProgramLaunch(
     static final List<String> VARIABLES =
             List.of(TOOL_VARIABLE, LAUNCHER_VARIABLE, OVERRIDING_VARIABLE);
 
-    /// Where a program sees its class path.
+    /// The directory in which a simulated program sees its class path.
     private static final String JARS = "/usr/share/java/";
 
     private static final String WHERE =
@@ -71,7 +72,7 @@ public record ProgramLaunch(
 
     /// The options that have no effect.
     ///
-    /// @param classPath is asked for only if the program has agents
+    /// @param classPath called only if the program has agents
     public List<Ignored> ignored(Supplier<List<Path>> classPath) {
         var options = options();
         var all = new ArrayList<>(options.ignored());

@@ -21,10 +21,11 @@ import java.util.function.UnaryOperator;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/// Where the programs of a scenario and their files are: said in full, so that the scenario means
-/// the same wherever it is read next. Also makes the system of them.
+/// Preprocesses the `programs` section of a scenario's YAML tree. Makes all paths absolute and
+/// checks that they exist, so that the scenario means the same in any directory. Also builds
+/// projects, infers main classes, and derives the topology from the programs' hosts.
 ///
-/// @param inputs says where the scenario is, and takes what is wrong
+/// @param inputs locates the scenario file and collects problems
 public record ProgramPaths(Inputs inputs) {
 
     private static final String PROGRAMS = "programs";
@@ -36,7 +37,7 @@ public record ProgramPaths(Inputs inputs) {
 
     private static final FileMemo<Path, Boolean> VALID_JARS = new FileMemo<>();
 
-    /// The scenario with all that, if it has programs.
+    /// Returns the preprocessed scenario; a scenario without programs is unchanged.
     public Mapping fill(Mapping scenario) {
         if (!(scenario.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
             return scenario;
@@ -135,7 +136,7 @@ public record ProgramPaths(Inputs inputs) {
     @Bare
     private record Count(int value) {}
 
-    /// The programs are the system.
+    /// The topology defaults to one node for each program host, and no shards.
     private static Yaml topology(Mapping scenario, Sequence names) {
         var given = scenario.get(TOPOLOGY).orElseGet(() -> new Mapping(names.place(), List.of()));
         var none = new Scalar(names.place(), "0", Yaml.Type.INTEGER);
@@ -144,9 +145,9 @@ public record ProgramPaths(Inputs inputs) {
                 : given;
     }
 
-    /// The program with the class that its only jar names, if it says none: so `java -jar` does.
+    /// Defaults `main` to the `Main-Class` of the program's only jar, as `java -jar` does.
     ///
-    /// @param common the class path of all programs
+    /// @param common the class path shared by all programs
     private static Mapping named(Mapping program, Optional<Yaml> common) {
         if (Stream.of(MAIN, "like", "service", "command")
                         .anyMatch(key -> program.get(key).isPresent())
@@ -160,7 +161,7 @@ public record ProgramPaths(Inputs inputs) {
                 .orElse(program);
     }
 
-    /// A class, or the file with its source.
+    /// Resolves `main` if it names a source file; a class name is unchanged.
     private Yaml main(Yaml given) {
         return given instanceof Scalar scalar && scalar.text().endsWith(SourceFile.SUFFIX)
                 ? file(given)

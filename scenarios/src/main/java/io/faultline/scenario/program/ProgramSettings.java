@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A program as it is, on a machine of its own.
+/// The scenario settings of one unmodified program that runs on its own simulated host or hosts: a
+/// Java application, a native Linux command, or a backing service such as PostgreSQL. Specifies the
+/// program's code, arguments, files, environment, replicas and restart policy.
 public record ProgramSettings(
         @Setting(
                         "another program from which this one inherits the settings that it does not"
@@ -254,12 +256,12 @@ public record ProgramSettings(
         return IntStream.rangeClosed(1, replicas).mapToObj(number -> name + number).toList();
     }
 
-    /// Whether it runs a Linux program instead of a main class.
+    /// Whether the program is a native Linux executable instead of a main class.
     public boolean isNative() {
         return command.isPresent() || ServerChoice.real(this).isPresent();
     }
 
-    /// Whether it has a class path or project instead of the shared class path.
+    /// Whether the program has a class path or project instead of the shared class path.
     public boolean hasOwnCode() {
         return classPath.isPresent() || project.isPresent();
     }
@@ -286,12 +288,13 @@ public record ProgramSettings(
                 Optional.empty());
     }
 
-    /// The names of its other versions.
+    /// The names of the program's other versions.
     public List<String> versionNames() {
         return List.copyOf(versions.orElse(Map.of()).keySet());
     }
 
-    /// What is said here, and where nothing is, what is said of another program.
+    /// Merges these settings over those of another program, as `like` does. `replicas` and `before`
+    /// are not inherited.
     public ProgramSettings besides(ProgramSettings other) {
         return new ProgramSettings(
                 other.like,

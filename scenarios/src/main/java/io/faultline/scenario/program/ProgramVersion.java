@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Other code for a program, to which a restart can switch. The program keeps its files and its
-/// remaining settings.
+/// The scenario settings of an alternative version of a program, to which a restart fault can
+/// switch to simulate an upgrade or downgrade. Only the code changes: the program keeps its files
+/// and its other settings.
 public record ProgramVersion(
         @Setting("the main class; default: that of the version's project, or else the program's")
                 Optional<String> main,

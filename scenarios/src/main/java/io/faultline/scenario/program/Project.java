@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// A Maven or Gradle project, with the settings of its build. [ProjectModules] builds it.
+/// The `project` setting of a program in a scenario: the directory of a Maven or Gradle project,
+/// with build arguments and JDK version. [ProjectModules] builds the project.
 @Shorthand("directory")
 public record Project(
         @Setting("the directory of the project, or of one of its modules") String directory,

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Compiles a project with its build tool, and asks the tool for the class paths.
+/// The base class for building a user's project with Maven or Gradle. Runs the project's wrapper or
+/// the installed tool in a [ProjectCopy], and obtains each module's class path from the tool.
 abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
 
     /// With these properties, Quarkus builds a directory of jars, and no container image.
@@ -70,9 +71,9 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     /// The top directory of the multi-module build that the project is part of.
     abstract Path root();
 
-    /// What the build depends on.
+    /// The files that the build reads and writes.
     ///
-    /// @param reported what an earlier build reported; empty before the first
+    /// @param reported the layout that an earlier build reported; empty before the first build
     final BuildLayout layout(BuildLayout reported) {
         return declared(reported)
                 .with(Role.TOOL, Stream.of(environment.jdkRelease()))

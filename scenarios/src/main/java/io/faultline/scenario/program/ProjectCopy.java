@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// A temporary copy of a project without its output directories. A build in it finds no leftovers
-/// of earlier builds, and deletes nothing of the user's.
+/// A temporary copy of a user's project, without its output directories, in which Maven or Gradle
+/// runs. The build finds no leftovers of earlier builds, and deletes none of the user's files.
 ///
-/// It mirrors the file system from the root, so that relative paths out of the project still work:
-/// the inputs are copies, and everything beside and above them is a symbolic link.
+/// The copy mirrors the file system from the root, so that relative paths out of the project still
+/// work: the inputs are copies, and everything beside and above them is a symbolic link.
 ///
 /// @param top the directory that stands for the root of the file system
 record ProjectCopy(Path top) implements AutoCloseable {
@@ -83,7 +83,7 @@ record ProjectCopy(Path top) implements AutoCloseable {
         }
     }
 
-    /// The place of a path in the copy.
+    /// Maps an original path to its location in the copy.
     Path of(Path original) {
         return top.resolve(original.getRoot().relativize(original));
     }
@@ -92,7 +92,7 @@ record ProjectCopy(Path top) implements AutoCloseable {
         return path.startsWith(top);
     }
 
-    /// The path that a place in the copy stands for; any other path stays as it is.
+    /// Maps a path in the copy back to the original; any other path is unchanged.
     Path original(Path path) {
         return contains(path) ? top.getRoot().resolve(top.relativize(path)) : path;
     }

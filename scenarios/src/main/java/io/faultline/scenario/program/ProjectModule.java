@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A compiled module of a [Project].
+/// A compiled module of a user's Maven or Gradle [Project], with its runtime class path.
 ///
-/// @param directory the directory of its build file
-/// @param outputs the directories with its own classes and resources
-/// @param dependencies the rest of its runtime class path, in the build's order
-/// @param mainClasses the candidates for its main class
+/// @param directory the directory of the module's build file
+/// @param outputs the directories with the module's own classes and resources
+/// @param dependencies the rest of the runtime class path, in the build's order
+/// @param mainClasses the candidates for the main class
 /// @param launcher the executable jar, if the module runs only after its framework has packaged it
 public record ProjectModule(
         Path directory,

@@ -10,9 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// The compiled modules of a [Project]. Its own build tool compiles it and resolves its
-/// dependencies. The result is cached by the inputs of the build, so seeds, workers and later
-/// commands share it.
+/// Builds a user's [Project] with Maven or Gradle, and selects the module to run. The result is
+/// cached by the inputs of the build, so all seeds, workers and later commands share one build.
 public final class ProjectModules {
     /// The latest build of each project that this JVM has checked. The keys have real paths.
     private static final Map<Project, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
@@ -36,7 +35,7 @@ public final class ProjectModules {
     /// The module to run: the project itself, or its only submodule with a main class. The project
     /// is built if its inputs have changed.
     ///
-    /// @param progress takes a sentence before the build tool starts
+    /// @param progress receives a message before the build tool starts
     /// @throws IllegalArgumentException if the build fails, or there is no such module
     public ProjectModule module(Consumer<String> progress) {
         return module(BuildEnvironment.current(), progress);

@@ -15,8 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Builds the projects that one scenario names. A failed build is reported once, however many
-/// programs use it.
+/// Resolves the `project` settings while a scenario is parsed: builds each Maven or Gradle project,
+/// and fills in its absolute path and main class. A failed build is reported once, however many
+/// programs use the project.
 final class ProjectSettings {
 
     private static final String PROJECT = "project";

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a command sees of its directory. Each run has a private copy of the files, except for
-/// installed packages, which are read-only. Files that change by using Faultline are hidden.
+/// Determines what a native `command` program sees of its directory in the simulation. Each run has
+/// a private copy of the files, except for installed packages (`node_modules`, Python virtual
+/// environments), which are read-only. Version control data, caches, scenarios and Faultline's
+/// results are hidden.
 final class ProjectView {
 
     private static final int MAX_FILES = 100_000;
@@ -31,7 +33,7 @@ final class ProjectView {
         }
     }
 
-    /// Its real path.
+    /// The real path of the directory.
     Path directory() {
         return directory;
     }
@@ -53,7 +55,7 @@ final class ProjectView {
         return template;
     }
 
-    /// The real paths of Python's virtual environments in it.
+    /// The real paths of the Python virtual environments in the directory.
     List<Path> pythonEnvironments() {
         return template().readOnly().stream()
                 .map(it ->
@@ -63,7 +65,7 @@ final class ProjectView {
                 .toList();
     }
 
-    /// Its files and directories, without hidden ones and installed packages.
+    /// The directory's entries, without hidden ones and installed packages.
     List<Path> entries() {
         try {
             return BuildInputs.entries(directory).stream()
@@ -101,7 +103,8 @@ final class ProjectView {
         return Files.exists(directory.resolve("pyvenv.cfg"));
     }
 
-    /// A compiler may also write to `out`, so that counts only if it has nothing else.
+    /// Whether a directory holds Faultline's results. A compiler may also write to `out`, so `out`
+    /// counts only if it contains nothing else.
     static boolean holdsResults(Path directory) {
         return UnwatchedFiles.hasResults(directory)
                 || Files.exists(directory.resolve(".lock")) && directory.toFile().list().length == 1

@@ -5,12 +5,13 @@ import io.faultline.supervisor.file.FileTemplate;
 
 import java.util.Optional;
 
-/// What runs for a service that is a native server.
+/// The implementation chosen for a backing service such as PostgreSQL or Redis: the real native
+/// server, or Faultline's Java substitute.
 public sealed interface ServerChoice {
     /// The real server.
     ///
-    /// @param sha256 of its executable
-    /// @param template its initial data directory
+    /// @param sha256 the hash of the executable
+    /// @param template the initial data directory
     record Real(Installation installation, String sha256, FileTemplate template)
             implements ServerChoice {}
 
@@ -22,8 +23,8 @@ public sealed interface ServerChoice {
 
     /// Finds, installs and initialises the server, unless this JVM has done so.
     ///
-    /// @return empty for a program that is no native server
-    /// @throws IllegalArgumentException if the server cannot run, and no substitute may
+    /// @return empty if the program is not a service with a native server
+    /// @throws IllegalArgumentException if the server cannot run and no substitute is allowed
     static Optional<ServerChoice> of(ProgramSettings program) {
         return program.service()
                 .filter(it -> it.nativeServer().isPresent())

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Chooses between the real server and the substitute, once for each request.
+/// Decides whether a backing service runs as the real native server or as Faultline's Java
+/// substitute. Tries to find and initialise the real server, and falls back to the substitute if
+/// that fails and the scenario allows it. The choice is cached per [ServerRequest].
 final class ServerChooser {
     private static final Map<ServerRequest, ServerChoice> CHOSEN =
             new HashMap<>(); // never iterated
@@ -41,7 +43,7 @@ final class ServerChooser {
         System.err.println("faultline: " + progress);
     }
 
-    /// @param support why this machine cannot run native programs
+    /// @param support supplies the reason why this machine cannot run native programs, if any
     static ServerChoice choose(
             ServerRequest request,
             ServerFinder finder,

@@ -57,7 +57,7 @@ public final class ServerFinder {
                                 : "not installed; " + remedy(origin));
     }
 
-    /// @throws IllegalArgumentException if there is none
+    /// @throws IllegalArgumentException if no matching server is installed or can be installed
     Installation find(NativeServer.Origin origin, ServerSettings settings) {
         var version = settings.version().map(Literal::text);
         Predicate<Installation> fits = it -> version.map(it::is).orElse(true);
@@ -114,7 +114,7 @@ public final class ServerFinder {
                                                 origin.products().getFirst().getKey())));
     }
 
-    /// Those on the `PATH` first, and then the newest versions.
+    /// The installed servers: those on the `PATH` first, then the others, newest version first.
     private Stream<Installation> installed(NativeServer.Origin origin) {
         var path =
                 Stream.concat(

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Everything in a program's settings that decides which server runs, and its initial data.
+/// The settings of a backing service that determine which server runs and with which initial data.
+/// The key under which [ServerChooser] caches its choice.
 ///
 /// @param overrides the user's server settings
 /// @param initScript the text of the file that `init` names

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The class path of a service. It shares nothing with the user's programs, and has no class of
-/// Faultline except its substitute or starter.
+/// Assembles the class path of a backing service that runs as a Java program: its Maven libraries,
+/// plus Faultline's substitute or starter classes for that service. The class path shares nothing
+/// with the user's programs, and contains no other Faultline classes.
 public final class ServiceClassPath {
 
     /// The class files of Faultline's packages, by package and file name.
@@ -25,9 +26,9 @@ public final class ServiceClassPath {
 
     private ServiceClassPath() {}
 
-    /// Maven fetches the libraries on first use.
+    /// Returns the class path of a service. Maven fetches the libraries on first use.
     ///
-    /// @throws IllegalArgumentException if it cannot
+    /// @throws IllegalArgumentException if Maven cannot resolve the libraries
     public static String of(ServiceKind service) {
         var libraries = new Libraries(service.libraries()).classPath();
         try {

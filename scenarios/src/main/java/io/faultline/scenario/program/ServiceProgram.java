@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Turns a backing service into an ordinary program.
+/// Expands a `service` entry of a scenario, such as `service: kafka`, into the launch settings of
+/// an ordinary program for each host: a main class with class path and configuration files, or the
+/// command line of a native server.
 public final class ServiceProgram {
 
     private ServiceProgram() {}

@@ -29,18 +29,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/// Runs one native command to its end, on the only host of a simulation of its own.
+/// Runs a server's native set-up command, such as `initdb`, to completion in a separate single-host
+/// simulation, so that the files that it writes are deterministic.
 final class SetupRun {
-    /// In virtual time.
+    /// The time limit, in virtual time.
     private static final Duration LIMIT = Duration.ofHours(1);
 
     private static final int QUOTED_LINES = 6;
 
     private SetupRun() {}
 
-    /// The last lines that the command has printed, if it has failed.
+    /// Runs the command, and returns its last lines of output if it fails.
     ///
-    /// @param root the real directory that is the host's root; its name is the host's
+    /// @param root the real directory that serves as the host's root; its name is the host name
     static Optional<String> failure(NativeCommand command, Path root) {
         // Callers hold monitors. When a continuation yields, the JVM moves the monitors of its
         // thread into it, and a thread that contends for one of them may then wait forever.

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The class path and libraries of the programs that have none of their own. To resolve a program's
-/// class path against them may run Maven or Gradle, and throws [IllegalArgumentException] if that
-/// fails.
+/// The scenario-wide default class path and libraries, used by programs that specify none. Computes
+/// each program's effective class path, which may run Maven or Gradle and throws
+/// [IllegalArgumentException] if that fails.
 public record SharedClassPath(Optional<String> classPath, List<Library> libraries) {
 
     /// Why the shared libraries cannot be resolved, if they cannot.

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Sets aside the output directories that have absolute paths for the time of a build. A
-/// [ProjectCopy] cannot redirect them, and they may hold leftovers as well as the user's files.
+/// Moves a project's output directories with absolute paths aside during a Maven or Gradle build,
+/// and restores them on close. A [ProjectCopy] cannot redirect such directories, and they may hold
+/// stale build output as well as the user's files.
 final class SharedOutputs implements AutoCloseable {
 
     private static final String SUFFIX = ".before-faultline";
@@ -64,7 +65,7 @@ final class SharedOutputs implements AutoCloseable {
         return output.resolveSibling(output.getFileName() + SUFFIX);
     }
 
-    /// Replaces what the build wrote with the former directories.
+    /// Deletes the build's output and restores the original directories.
     @Override
     public void close() throws IOException {
         while (!moved.isEmpty()) {

@@ -25,16 +25,17 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 
-/// A program that is given as its source, as `java Client.java` takes it: with the classes beside
-/// it, and those of [clients][io.faultline.client].
+/// Compiles a program that a scenario gives as a Java source file, as `java Client.java` would. The
+/// file may use neighbouring source files and Faultline's [clients][io.faultline.client]. The
+/// compiled classes are cached.
 ///
-/// @param file with the class that is called like it
-/// @param classPath what it needs besides; empty if nothing
+/// @param file the source file, which must declare a class of the same name
+/// @param classPath further dependencies; empty if there are none
 public record SourceFile(Path file, String classPath) {
 
     public static final String SUFFIX = ".java";
 
-    /// The line that names the package of a source.
+    /// Matches a package declaration.
     private static final Pattern PACKAGE =
             Pattern.compile("^\\s*package\\s+([\\w.]+)\\s*;", Pattern.MULTILINE);
 
@@ -45,15 +46,15 @@ public record SourceFile(Path file, String classPath) {
     /// The result of [#clients], which is checked for damage once in each JVM.
     private static Path clients;
 
-    /// What came of it.
+    /// The result of compilation.
     ///
-    /// @param main the full name of its class
-    /// @param classPath with all that it needs
+    /// @param main the fully qualified name of the main class
+    /// @param classPath the compiled classes and all their dependencies
     public record Compiled(String main, String classPath) {}
 
-    /// Compiles it, unless that was done before.
+    /// Compiles the file, unless the result is cached.
     ///
-    /// @throws IllegalArgumentException if it cannot be compiled
+    /// @throws IllegalArgumentException if compilation fails
     public Compiled compile() {
         try {
             var root = root();
@@ -81,7 +82,7 @@ public record SourceFile(Path file, String classPath) {
         }
     }
 
-    /// The source files from which its classes are compiled.
+    /// The source files that the compiler used.
     public List<Path> used() {
         var classes = Path.of(compile().classPath().split(File.pathSeparator)[0]);
         try {
@@ -100,7 +101,7 @@ public record SourceFile(Path file, String classPath) {
         }
     }
 
-    /// The folder in which the packages of its sources begin.
+    /// The source root, derived from the file's package declaration.
     private Path root() throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(
@@ -125,7 +126,7 @@ public record SourceFile(Path file, String classPath) {
         }
     }
 
-    /// The files with the classes that it needs, which may be built anew.
+    /// The jars and class files of the dependencies; rebuilding one invalidates the cached classes.
     private static List<Path> classes(List<Path> places) {
         return places.stream()
                 .flatMap(it -> Files.isDirectory(it) ? ClassPath.files(it).stream() : Stream.of(it))
@@ -179,7 +180,7 @@ public record SourceFile(Path file, String classPath) {
                                 String.join("; ", message));
     }
 
-    /// The full name of the class that is called like the file.
+    /// The fully qualified name of the class that is named after the file.
     private String main(Path classes) throws IOException {
         var name = file.getFileName().toString().replace(SUFFIX, CLASS);
         try (var all = Files.walk(classes)) {
@@ -195,8 +196,8 @@ public record SourceFile(Path file, String classPath) {
         }
     }
 
-    /// A folder with the classes of clients and nothing else of this program, of whose libraries
-    /// programs are to see nothing.
+    /// A directory with only Faultline's client classes, so that programs see neither the rest of
+    /// Faultline nor its libraries.
     public static synchronized Path clients() throws IOException {
         if (clients == null || !Files.isDirectory(clients)) {
             clients = extractClients();

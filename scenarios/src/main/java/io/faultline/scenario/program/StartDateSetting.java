@@ -9,7 +9,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 
-/// What the clocks of all hosts show when a run begins.
+/// The scenario setting for the wall-clock date and time that all simulated hosts show when a run
+/// begins.
 @Bare
 public record StartDateSetting(
         @Setting("an ISO 8601 date, which means midnight UTC, or a date and time with an offset")

@@ -40,13 +40,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds the string constants that the calls of a method pass, by following its operand stack slot
-/// by slot (JVMS 6.5). One forward pass is enough: a loop does not change the slots below it.
+/// A bytecode analysis that finds the string constants passed to each call in a method, used to
+/// extract assertion messages. Simulates the operand stack slot by slot (JVMS 6.5). One forward
+/// pass is enough, because a loop does not change the slots below it.
 final class StringArguments {
 
-    /// A call.
+    /// A call site.
     ///
-    /// @param slots its arguments; empty where one is not a string constant
+    /// @param slots the argument slots; empty where a slot is not a string constant
     record Call(InvokeInstruction instruction, int line, List<Optional<String>> slots) {}
 
     private final List<Call> calls = new ArrayList<>();
@@ -134,7 +135,7 @@ final class StringArguments {
 
     /// Pops some slots, and pushes others that are not string constants.
     ///
-    /// @return those that were popped, the top one last
+    /// @return the popped slots, the top one last
     private List<Optional<String>> replace(int popped, int pushed) {
         stack.addAll(0, Collections.nCopies(Math.max(0, popped - stack.size()), Optional.empty()));
         var top = stack.subList(stack.size() - popped, stack.size());

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/// Where the worker JVMs of this build keep their [TransformedClasses].
+/// Builds the JVM option that points a worker JVM at the on-disk cache of instrumented classes
+/// ([TransformedClasses]). The cache is keyed by the patched JDK and a checksum of the
+/// instrumentation code, so a different Faultline build does not reuse it.
 public final class TransformedClassFiles {
 
     private static String code;

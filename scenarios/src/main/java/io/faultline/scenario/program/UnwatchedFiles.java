@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The files in a project that change without affecting its classes. Every other file counts as an
+/// Decides which files in a user's project can change without triggering a rebuild: version control
+/// data, Faultline's scenarios and results, notes and editor backups. Every other file counts as an
 /// input of the build, because a plugin can read anything.
 ///
 /// @param scripts the text of all build files

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The directory for what takes a while to build and can be built again. Code is loaded from it, so
-/// no other user may be able to write to it.
+/// Locates Faultline's per-user cache directory, normally `~/.cache/faultline`, which holds
+/// compiled classes, project builds and installed servers. Code is loaded from the cache, so no
+/// other user may be able to write to it.
 final class UserCache {
 
     private static final Set<PosixFilePermission> PRIVATE =
@@ -36,8 +37,8 @@ final class UserCache {
         return folder;
     }
 
-    /// The first that can be written of the XDG cache, the cache in `$HOME`, the one in the home of
-    /// the account, and a private directory among the temporary files.
+    /// The first writable directory among: the XDG cache, the cache in `$HOME`, the cache in the
+    /// account's home, and a private temporary directory.
     static Path choose(Map<String, String> environment, String accountHome, Path temporary) {
         return writable(environment.getOrDefault("XDG_CACHE_HOME", ""), "faultline")
                 .or(() -> writable(environment.getOrDefault("HOME", ""), ".cache/faultline"))
@@ -45,8 +46,8 @@ final class UserCache {
                 .orElseGet(() -> privateIn(temporary));
     }
 
-    /// The XDG specification has a relative path ignored, and the JDK reports an unknown home as
-    /// `?`.
+    /// Ignores a relative base: the XDG specification requires this, and the JDK reports an unknown
+    /// home as `?`.
     private static Optional<Path> writable(String base, String name) {
         try {
             return Path.of(base).isAbsolute()
@@ -58,7 +59,8 @@ final class UserCache {
         }
     }
 
-    /// Anyone can create a name there first. If someone has, this process uses a new directory.
+    /// Another user can claim a name in the temporary directory first. In that case this process
+    /// uses a new directory.
     private static Path privateIn(Path temporary) {
         try {
             if (FileSystems.getDefault().supportedFileAttributeViews().contains("unix")) {
@@ -78,7 +80,7 @@ final class UserCache {
         }
     }
 
-    /// The user may have no account, as in a container; a new file tells the number anyway.
+    /// Reads the user ID from a new file, which works even without an account, as in a container.
     private static Object uid(Path temporary) throws IOException {
         var file = Files.createTempFile(temporary, "faultline-", "");
         try {

@@ -5,19 +5,19 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// A page of the reference: what `faultline help NAME` prints, and a file in `docs/reference`.
+/// A page of the generated reference manual, printed by `faultline help NAME` and written as
+/// Markdown to `docs/reference`.
 ///
-/// @param name its name, also that of the file
-/// @param about what it has, in one line
-/// @param contents makes its sections
+/// @param name the name of the page and of its file
+/// @param about a one-line summary
+/// @param contents generates the sections
 public record Page(String name, String about, Supplier<List<Section>> contents) {
 
-    /// What it consists of.
     public List<Section> sections() {
         return contents.get();
     }
 
-    /// The page as a file of the manual.
+    /// The page as Markdown.
     public String markdown() {
         return "# %s\n\n%s. Also available as `faultline help %s`.\n"
                         .formatted(capitalized(name), capitalized(about), name)

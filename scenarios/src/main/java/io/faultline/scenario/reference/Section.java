@@ -5,17 +5,17 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Names and their meanings, as a table.
+/// A section of a generated reference page: a heading, an introduction, and a table of names (such
+/// as settings) with their descriptions.
 ///
-/// Texts are Markdown of the simplest kind: names in files stand between backticks, and there may
-/// be links. A cell may have several lines.
+/// Texts are minimal Markdown: code spans and links. A cell may have several lines.
 ///
-/// @param title its heading
-/// @param path where its names stand in a scenario file, such as `topology.network`; empty if they
-///   do not
-/// @param text what is to be said before; may be empty
-/// @param columns their heads: that of the names first, that of the meanings last
-/// @param rows a cell for each column
+/// @param title the heading
+/// @param path where the names appear in a scenario file, such as `topology.network`; empty if they
+///   are not scenario keys
+/// @param text the introduction; may be empty
+/// @param columns the column headings, with the name first and the description last
+/// @param rows one cell for each column
 public record Section(
         String title, String path, String text, List<String> columns, List<List<String>> rows) {
 
@@ -29,22 +29,22 @@ public record Section(
         }
     }
 
-    /// Names that do not stand in scenario files.
+    /// A section whose names are not scenario keys.
     public Section(String title, String text, List<String> columns, List<List<String>> rows) {
         this(title, "", text, columns, rows);
     }
 
-    /// The same with some of its rows.
+    /// A copy with only the given rows.
     public Section with(List<List<String>> some) {
         return new Section(title, path, text, columns, some);
     }
 
-    /// Where a link to it leads on its page.
+    /// The link anchor of this section.
     public String anchor() {
         return anchor(title);
     }
 
-    /// Where a link to a heading leads, as GitHub has it.
+    /// The link anchor that GitHub generates for a heading.
     public static String anchor(String title) {
         return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
     }
@@ -70,7 +70,7 @@ public record Section(
                 + "|\n";
     }
 
-    /// Outside of code, some characters have a meaning of their own.
+    /// Escapes Markdown's special characters outside code spans.
     private static String escaped(String text) {
         var parts = text.split("`", -1);
         return IntStream.range(0, parts.length)

@@ -1,2 +1,2 @@
-/// The reference: what the program knows about itself, as pages for people.
+/// The generated reference manual, as shown by `faultline help` and stored in `docs/reference`.
 package io.faultline.scenario.reference;

@@ -2,10 +2,11 @@ package io.faultline.scenario.search;
 
 import io.faultline.report.text.Quantity;
 
-/// The log record that characterises a group of failures.
+/// The log record that characterises a group of failing runs in a search: common to those runs and
+/// rare in passing runs.
 ///
-/// @param text as the group's first run has it; a second line is its root cause
-/// @param passingRunsWithIt how many passing runs have it too
+/// @param text the record as logged by the group's first run; a second line gives its root cause
+/// @param passingRunsWithIt the number of passing runs that also logged the record
 /// @param passingRuns the number of passing runs
 public record CommonLine(String text, int passingRunsWithIt, int passingRuns) {
 

@@ -17,14 +17,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Divides the failures of programs that share a signature by their likely cause.
+/// Clusters the failing runs of a search that share a signature by their likely cause, using the
+/// programs' logs. This separates different bugs that end in the same error.
 ///
-/// Each failing run nominates its highest-ranked [SuspectLine]s. The one with the most votes that
+/// Each failing run nominates its highest-ranked [SuspectLine]s. The line with the most votes that
 /// is also much rarer in passing runs forms a group with the runs that nominated it, and the vote
-/// is repeated among the others. Runs that are left over form the last group. If they share a rare
-/// line that the others mostly lack, that line names the group, and other runs that have it join
-/// the group if their logs are more similar to its logs. This separates causes that can end in the
-/// same error.
+/// is repeated among the other runs. The remaining runs form the last group. If they share a rare
+/// line that the others mostly lack, that line names the group, and other runs with that line join
+/// the group if their logs are more similar to its logs.
 final class FailureGroups {
 
     private static final int MAX_GROUPS = 8;
@@ -150,7 +150,8 @@ final class FailureGroups {
                 voters.merge(template, 1, Integer::sum);
             });
         }
-        // While passing runs still bring new lines, so does any failing run.
+        // While passing runs still log unseen lines, an unseen line in one failure is weak
+        // evidence.
         double fewestVoters =
                 Math.max(
                         passing.novelty() + CHANCE,
@@ -168,8 +169,8 @@ final class FailureGroups {
                 && (support >= MIN_SUPPORT || passing.count(template) == 0);
     }
 
-    /// The rarest line that all left-over runs have and most elected ones lack, unless so many runs
-    /// would share one of their lines by chance.
+    /// The rarest line that all remaining runs have and most grouped runs lack, unless that many
+    /// runs are likely to share a line by coincidence.
     private Optional<Integer> sharedLine(List<Ballot> left, List<Ballot> elected) {
         if (left.size() < 2) {
             return Optional.empty();

@@ -20,11 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The pages of the first runs that failed in each way, with their timelines. They are written when
-/// the runs are made, since those need not be made again then.
+/// Writes an HTML report with a timeline for the first failing run of each signature in a search,
+/// under `failures/seed-N`. A report is written as soon as its run finishes, so the run need not be
+/// repeated.
 ///
-/// Which there are in the end depends on no order: of the signatures, those whose first seeds are
-/// the lowest. A run that is among them in the end was so when it was made.
+/// The final set does not depend on the order in which runs finish: it covers the ten signatures
+/// with the lowest first seeds. Any run in that set already qualified when it finished.
 public final class FirstTimelines {
 
     static final String FOLDER = "failures";
@@ -61,10 +62,10 @@ public final class FirstTimelines {
         void write(RunRecord record, Run run, Path directory) throws IOException;
     }
 
-    /// Writes only the pages.
+    /// Writes only the HTML reports.
     ///
-    /// @param folder that of the search
-    /// @param version the version of the product
+    /// @param folder the search's output directory
+    /// @param version the Faultline version
     public FirstTimelines(Path folder, String version) {
         this(
                 folder,
@@ -73,7 +74,7 @@ public final class FirstTimelines {
                                 .write(Changed.in(run.result(), "version", version), place));
     }
 
-    /// @param folder that of the search
+    /// @param folder the search's output directory
     public FirstTimelines(Path folder, Writer writer) {
         this.folder = folder;
         this.writer = writer;
@@ -81,17 +82,17 @@ public final class FirstTimelines {
 
     /// The directory of a seed.
     ///
-    /// @param folder that of the search
+    /// @param folder the search's output directory
     public static Path directory(Path folder, long seed) {
         return folder.resolve(FOLDER).resolve(SEED + seed);
     }
 
-    /// Where the page of a seed is, seen from the folder of the search.
+    /// The path of a seed's report, relative to the search's output directory.
     static String page(long seed) {
         return FOLDER + "/" + SEED + seed + "/" + PAGE;
     }
 
-    /// Looks at a run, and writes its page if it may be one of them.
+    /// Writes a run's report if the run may be among the first failures.
     public void look(RunRecord record, Run run) {
         if (record.signature().isClean() || !isFirst(record)) {
             return;
@@ -99,7 +100,8 @@ public final class FirstTimelines {
         try {
             writer.write(record, run, Files.createDirectories(directory(folder, record.seed())));
         } catch (IOException | UncheckedIOException _) {
-            // The search goes on without it. If nothing can be written there, its results say so.
+            // The search continues without it. If the directory is unwritable, saving the results
+            // fails.
         }
     }
 
@@ -115,10 +117,10 @@ public final class FirstTimelines {
         return isFirst;
     }
 
-    /// Takes over those of a search whose runs become part of another one.
+    /// Copies the reports of a search that is being merged into another.
     ///
-    /// @param from the folder of the one
-    /// @param to that of the other
+    /// @param from the directory of the source search
+    /// @param to the directory of the merged search
     public static void copy(Path from, Path to) throws IOException {
         for (var place : places(from)) {
             var page = place.resolve(PAGE);
@@ -130,8 +132,8 @@ public final class FirstTimelines {
         }
     }
 
-    /// Deletes the pages that are not among the first after all. An interrupted search keeps all of
-    /// them, because it may have announced a failure that it has not yet counted.
+    /// Deletes the reports that are not in the final set. An interrupted search keeps all reports,
+    /// because it may have announced a failure that it has not yet counted.
     public void keep(SearchReport report) throws IOException {
         if (report.ending() == Campaign.Ending.INTERRUPTED) {
             return;
@@ -139,7 +141,7 @@ public final class FirstTimelines {
         delete(folder, seeds(report).stream().map(seed -> SEED + seed).collect(Collectors.toSet()));
     }
 
-    /// The seeds that have a page in the end.
+    /// The seeds whose reports are kept.
     public static List<Long> seeds(SearchReport report) {
         return report.summary().groups().values().stream()
                 .map(Summary.Group::seed)
@@ -148,7 +150,7 @@ public final class FirstTimelines {
                 .toList();
     }
 
-    /// Deletes those of an earlier search, and nothing else that may be there.
+    /// Deletes the reports of an earlier search, leaving unrelated files in place.
     public static void delete(Path folder) throws IOException {
         delete(folder, Set.of());
     }

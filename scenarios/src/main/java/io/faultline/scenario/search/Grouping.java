@@ -7,11 +7,12 @@ import io.faultline.scenario.search.SearchReport.Cause;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The results of a search, with [FailureGroups] in place of the signatures that they divide. A
-/// group is named by its signature and, if that has several, its number.
+/// A search's [Summary] with its failures regrouped by likely cause: each signature that
+/// [FailureGroups] has split is replaced by its groups. A group is named by its signature, plus a
+/// number if the signature has several groups.
 ///
-/// @param seeds by the name of the group
-/// @param causes by the name of the group
+/// @param seeds the failing seeds, by group name
+/// @param causes the likely causes, by group name
 record Grouping(Summary summary, SortedMap<String, Seeds> seeds, SortedMap<String, Cause> causes) {
 
     static Grouping of(Search search) {

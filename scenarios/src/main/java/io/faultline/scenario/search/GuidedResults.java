@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// What a guided search has found beside its summary.
+/// The extra results of a coverage-guided search: how coverage grew, and the generated settings
+/// that are needed to reproduce each reported run.
 ///
 /// @param growth the runs that increased the coverage, in order
-/// @param settings by seed, for the runs that are not clean, and the first run of each other
-///   finding
+/// @param settings by seed, for the runs that are not clean and the first run of each other finding
 public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, String>> settings) {
 
-    /// The number of features that were covered after so many runs.
+    /// The number of features covered after a number of runs.
     public record Step(long runs, long features) {}
 
     public GuidedResults {

@@ -13,16 +13,17 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Divides a guided search into rounds, whose runs are planned together and may run at once.
+/// Divides a coverage-guided search into rounds. The runs of a round are planned together from the
+/// feedback of earlier rounds, and may execute in parallel.
 ///
 /// The rounds depend only on the seeds, so the results do not depend on the number of jobs. Each
-/// block of seeds has its own [Guide], so shards can run whole blocks without communicating.
+/// block of seeds has its own [Guide], so machines can run whole blocks without communicating.
 public final class GuidedRounds {
 
     /// The number of consecutive seeds that share a corpus.
     public static final int BLOCK = 250;
 
-    /// Early rounds are small, since each run teaches much. Later ones can occupy more cores.
+    /// Early rounds are small, since each run adds much feedback. Later ones can occupy more cores.
     private static final int SMALLEST = 2;
 
     private static final int GROWTH = 4;
@@ -54,8 +55,9 @@ public final class GuidedRounds {
         return Collections.unmodifiableSequencedMap(round);
     }
 
-    /// Failures are not varied, since most variations would repeat them. Neither is a stored run
-    /// whose plan differs from today's, as after a run that timed out has been repeated.
+    /// Passes a run's feedback to the guide. Failing runs are not mutated, since most mutations
+    /// would fail in the same way. Neither is a stored run whose plan differs from the current one,
+    /// as happens after a timed-out run has been rerun.
     void learn(RunRecord record) {
         var plan = round.get(record.seed());
         var settings = record.guidance().map(Guidance::settings);

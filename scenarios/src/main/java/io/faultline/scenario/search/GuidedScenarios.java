@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes each run of a guided search that is not clean as a scenario file, and copies the inputs
-/// of programs beside it, so that its directory can be moved.
+/// Writes a reproducing scenario file for each failing or inconclusive run of a coverage-guided
+/// search. Copies the programs' inputs next to the file, so that its directory can be moved.
 public final class GuidedScenarios {
 
     static final String NAME = "scenario.yaml";
@@ -35,7 +35,7 @@ public final class GuidedScenarios {
     private InputCopies inputs;
 
     /// @param searched the scenario of the search
-    /// @param directory that of the search
+    /// @param directory the search's output directory
     public GuidedScenarios(Written searched, Path directory) {
         this.searched = searched;
         this.directory = directory;
@@ -111,7 +111,7 @@ public final class GuidedScenarios {
     }
 
     /// Keeps the user's text and its parameters, so that `--set` can try a fix. If that text means
-    /// something else in its new directory, the resolved scenario takes its place.
+    /// something else in the new directory, the resolved scenario is written instead.
     private void write(Written run, Path place) throws IOException {
         var file = place.resolve(NAME);
         var omitted =

@@ -4,22 +4,24 @@ import io.faultline.scenario.campaign.RunRecord;
 
 import java.util.List;
 
-/// What a seed has brought that none before it had.
+/// The new behaviour that one run of a search found: a failure signature, or overlaps of a fault
+/// with a recovery phase, that no earlier run had. Used to report whether more seeds still find
+/// more.
 ///
-/// @param runs how many runs were counted by then, this one among them
-/// @param seed the seed
-/// @param signature what went wrong, if nothing had gone wrong in this way before; otherwise empty
-/// @param meetings kinds of faults and phases of a recovery that were hit together for the first
-///   time, such as `crash and rebalancing`
+/// @param runs the number of runs counted so far, including this one
+/// @param seed the run's seed
+/// @param signature the failure signature if it is new; otherwise empty
+/// @param meetings the pairs of fault kind and recovery phase that overlapped for the first time,
+///   such as `crash and rebalancing`
 public record News(long runs, long seed, String signature, List<String> meetings) {
 
     public News {
         meetings = List.copyOf(meetings);
     }
 
-    /// What is new in a run.
+    /// Compares a run with the earlier runs.
     ///
-    /// @param before all that was counted before it
+    /// @param before the summary of the earlier runs
     static News of(RunRecord run, Summary before) {
         var signature = run.signature();
         boolean isNew = !signature.isClean() && !before.groups().containsKey(signature.text());

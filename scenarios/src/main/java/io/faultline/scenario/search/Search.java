@@ -26,10 +26,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
-/// Runs a scenario with many seeds, and ends by what it has counted.
+/// The [Planner] behind `faultline search`: runs one scenario with many seeds to find failures.
+/// Emits one task per seed (in rounds, if the search is coverage-guided), accumulates the results
+/// in a [Summary], and stops early after enough failures or enough seeds without a new finding.
 public final class Search implements Planner {
 
-    /// Runs whose measurements are merged at once.
+    /// The number of runs whose measurements are merged at once.
     private static final int BATCH = 256;
 
     private final Plan plan;
@@ -45,17 +47,17 @@ public final class Search implements Planner {
     private final FailureGroups causes = new FailureGroups();
     private long withoutNews;
 
-    /// What is searched.
+    /// The parameters of a search.
     ///
-    /// @param scenario the scenario; its own seed does not matter
-    /// @param classPath where classes are that the scenario names, as in [Task]
-    /// @param replay the command that repeats a run, but for its seed
-    /// @param seeds the seeds
-    /// @param failures after how many failures the search ends
-    /// @param stable after how many seeds in a row that brought nothing new it ends
-    /// @param budget after how long it begins no more runs
-    /// @param recheck the share of runs that are made twice and compared
-    /// @param timeout how much real time each run may take
+    /// @param scenario the scenario; its own seed is ignored
+    /// @param classPath the class path for classes that the scenario names, as in [Task]
+    /// @param replay the command that reproduces a run, without the seed
+    /// @param seeds the seeds to run
+    /// @param failures stop after this many failures
+    /// @param stable stop after this many consecutive seeds that find nothing new
+    /// @param budget the real time after which no more runs start
+    /// @param recheck the fraction of runs that are executed twice to check determinism
+    /// @param timeout the real time that each run may take
     /// @param isGuided whether runs are planned from the feedback of earlier ones
     public record Plan(
             Scenario scenario,
@@ -69,7 +71,7 @@ public final class Search implements Planner {
             Optional<Duration> timeout,
             boolean isGuided) {
 
-        /// An unguided search whose runs may take any time.
+        /// An unguided search without a timeout per run.
         public Plan(
                 Scenario scenario,
                 List<String> classPath,
@@ -92,8 +94,8 @@ public final class Search implements Planner {
                     false);
         }
 
-        /// What the folder of the search keeps of it: all that its runs depend on, but for their
-        /// seeds. Guided runs depend on all seeds from the first.
+        /// The description stored in the search's directory: everything that the runs depend on
+        /// except their seeds. Guided runs also depend on the first seed.
         public String text(String version) {
             var guidance =
                     isGuided ? "# guided from seed " + seeds.ranges().getFirst().from() + "\n" : "";
@@ -120,17 +122,17 @@ public final class Search implements Planner {
         return plan;
     }
 
-    /// The summary of all that is counted.
+    /// The summary of all runs counted so far.
     public synchronized Summary summary() {
         mergeMeasurements();
         return summary;
     }
 
-    /// What was found so far, of a search that goes on.
+    /// Renders the interim HTML report of a search in progress.
     ///
-    /// @param version the version of the product
-    /// @param howFar how far it is, in words
-    /// @param folder where it is kept
+    /// @param version the Faultline version
+    /// @param howFar a description of the progress
+    /// @param folder the search's output directory
     public String page(String version, String howFar, Path folder) {
         SearchReport found;
         synchronized (this) {
@@ -139,7 +141,7 @@ public final class Search implements Planner {
         return new SearchPage(found, Optional.of(folder), Optional.of(howFar)).html();
     }
 
-    /// What was new when, in the order in which runs are counted.
+    /// The new findings, in the order in which runs are counted.
     public synchronized List<News> news() {
         return List.copyOf(news);
     }
@@ -174,12 +176,12 @@ public final class Search implements Planner {
         return baseline;
     }
 
-    /// How many of the runs that are counted failed.
+    /// The number of failed runs so far.
     public synchronized long failures() {
         return summary.failures();
     }
 
-    /// How many signatures those that are not clean have.
+    /// The number of distinct signatures among the runs that are not clean.
     public synchronized int signatures() {
         return summary.groups().size();
     }
@@ -252,8 +254,8 @@ public final class Search implements Planner {
                 : Optional.empty();
     }
 
-    /// Takes in the measurements of the runs counted last. One by one, each would cost as much as
-    /// all those before it together take up.
+    /// Merges the measurements of the latest runs. Batched, because each merge costs time
+    /// proportional to all measurements so far.
     private void mergeMeasurements() {
         summary = summary.withMeasurementsOf(unmerged);
         unmerged.clear();

@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// `summary.html`: a search on one page, in the order of the questions that are asked of it: did
-/// anything fail, in which ways, what was not tried, and would more seeds bring more.
+/// Renders `summary.html`, the HTML report of a seed search. Shows whether any run failed, the
+/// distinct failures, the metric distributions, the untested fault combinations, and whether more
+/// seeds are likely to find more.
 ///
-/// @param report what was found
-/// @param folder where the search is kept, if that is known: the timelines of some failures are
-///   there
-/// @param howFar how far it is, if it goes on
+/// @param report the results of the search
+/// @param folder the search's output directory, if known; used to link to the timelines of failures
+/// @param howFar a description of the progress, if the search is still running
 public record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> howFar) {
 
     public static final String NAME = "summary.html";
@@ -36,12 +36,11 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     private static final int MOST_GROUPS = 50;
     private static final int MOST_NEWS = 200;
 
-    /// That of a search that is over.
+    /// The report of a finished search.
     public SearchPage(SearchReport report) {
         this(report, Optional.empty(), Optional.empty());
     }
 
-    /// The page.
     public String html() {
         var headline = report.headline();
         return CampaignHtml.page(
@@ -103,7 +102,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                 .write(counts(), html);
     }
 
-    /// What the counts come to. What proved nothing says so.
+    /// A sentence that interprets the counts, and warns if the search proves nothing.
     private String meaning() {
         var summary = report.summary();
         long runs = summary.runs();
@@ -196,7 +195,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         html.raw("</tbody></table></div></div>\n");
     }
 
-    /// What went wrong beside the failures.
+    /// Writes the findings that did not fail a run.
     private void found(Html html) {
         if (report.summary().found().isEmpty()) {
             return;
@@ -303,7 +302,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         html.raw("</div>\n");
     }
 
-    /// The same run given to another command.
+    /// Rewrites a `run` command line to use another command.
     private static String instead(String run, String command) {
         return run.replaceFirst("^(\\S+) run ", "$1 " + command + " ");
     }
@@ -433,7 +432,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         return news(runs).stream().mapToLong(one -> one.meetings().size()).sum();
     }
 
-    /// What was new by then.
+    /// The new findings within the given number of runs.
     private List<News> news(long runs) {
         return report.news().stream().takeWhile(one -> one.runs() <= runs).toList();
     }

@@ -37,19 +37,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// What a search has found, for people and for machines. There is no wall-clock time in it, so
-/// equal searches make equal reports.
+/// The results of a seed search, rendered as terminal text and as `summary.json`. Contains no
+/// wall-clock time, so identical searches produce identical reports.
 ///
-/// @param plan what was searched
-/// @param summary what was found
-/// @param news what was new when, in the order in which runs are counted
+/// @param plan the parameters of the search
+/// @param summary the aggregated results
+/// @param news the new findings, in the order in which runs are counted
 /// @param ending why the search ended
-/// @param version the version of the product
-/// @param shrunk what the first run of each signature was shrunk to, if that was asked for
+/// @param version the Faultline version
+/// @param shrunk the shrunk first failure of each signature, if shrinking was requested
 /// @param failingSeeds the seeds of each signature
 /// @param baseline the failure of a run without faults, if any
 /// @param guided present for a guided search
-/// @param causes what the logs show, for some groups of the summary, by the name of the group
+/// @param causes the likely cause according to the logs, by group name, for some groups
 public record SearchReport(
         Search.Plan plan,
         Summary summary,
@@ -62,7 +62,7 @@ public record SearchReport(
         Optional<GuidedResults> guided,
         SortedMap<String, Cause> causes) {
 
-    /// Goes up when a reader of the file could break.
+    /// Incremented when a change to the JSON could break a reader.
     public static final int SCHEMA_VERSION = 1;
 
     static final String SHRUNK = "shrunk";
@@ -71,12 +71,12 @@ public record SearchReport(
     private static final int MOST_FAULTS = 8;
     private static final int MOST_RANGES = 20;
 
-    /// That the seeds of a search make no difference.
+    /// The message for a search in which the seed makes no difference.
     private static final String ONE_RUN =
             "all seeds produced an identical run, so they count as one: nothing in the scenario is"
                     + " random; add randomness with topology.startJitter=0ms..500ms";
 
-    /// A number above this is a seed, and not a count of seeds.
+    /// A single seed above this is not suspected of being a mistaken seed count.
     private static final long MOST_MEANT = 1_000_000_000;
 
     /// A group of failures. If a signature has several, their names are numbered.
@@ -91,7 +91,7 @@ public record SearchReport(
         failingSeeds = Collections.unmodifiableSortedMap(new TreeMap<>(failingSeeds));
     }
 
-    /// Before anything is shrunk.
+    /// A report without shrunk scenarios.
     public SearchReport(Search search, Campaign.Ending ending, String version) {
         this(search, ending, version, Grouping.of(search));
     }
@@ -115,7 +115,7 @@ public record SearchReport(
         return withBaseline(summary.exitCode());
     }
 
-    /// The exit code of the search if a run may prove nothing.
+    /// The exit code of the search if vacuous runs are allowed.
     public int exitCodeAllowingVacuous() {
         return withBaseline(summary.exitCodeAllowingVacuous());
     }
@@ -133,7 +133,7 @@ public record SearchReport(
         return summary.failures() > 0 || isViolatedWithoutFaults();
     }
 
-    /// The seeds of a signature, as `--seeds` takes them; only the first ones if there are many.
+    /// The seeds of a signature in `--seeds` syntax, truncated if there are many.
     String seedList(String signature) {
         var all = failingSeeds.get(signature);
         if (all.ranges().size() <= MOST_RANGES) {
@@ -142,8 +142,8 @@ public record SearchReport(
         return new Seeds(all.ranges().subList(0, MOST_RANGES), 1, 1) + " … (all in summary.json)";
     }
 
-    /// The seeds of the first failure of each signature, the gravest first. What cannot be repeated
-    /// cannot be shrunk, and neither can a run of which nothing is left.
+    /// The seed of the first failure of each signature, most severe first. Omits runs that cannot
+    /// be shrunk: inconclusive runs, nondeterministic runs, and runs that left no result.
     public SequencedMap<String, Long> firstFailures() {
         var seeds = new LinkedHashMap<String, Long>();
         groups().stream()
@@ -154,14 +154,14 @@ public record SearchReport(
         return seeds;
     }
 
-    /// Where in the folder of the search the shrunk failure with a seed is.
+    /// The directory of a seed's shrunk failure, relative to the search's directory.
     static String folder(long seed) {
         return SHRUNK + "/seed-" + seed;
     }
 
-    /// The share of seeds that fail, at a confidence of 95 %; nothing where the search ended
-    /// because of what it had found or was guided, since that biases it, found nothing conclusive,
-    /// or had the same run again and again.
+    /// The 95 % confidence interval for the fraction of seeds that fail. Empty if the sample is
+    /// biased (the search was guided, or stopped because of its findings), no run was conclusive,
+    /// or all runs were identical.
     public Optional<Confidence> failureProbability() {
         long conclusive = summary.runs() - summary.runs(2);
         boolean unbiased =
@@ -173,8 +173,8 @@ public record SearchReport(
                 : Optional.empty();
     }
 
-    /// The phases of a recovery in which faults of the scenario were never in effect, by kind.
-    /// Kinds of which it has none and draws none do not count.
+    /// For each fault kind, the recovery phases during which it was never active. Ignores kinds
+    /// that the scenario neither lists nor generates.
     public SortedMap<String, List<String>> neverHitTogether() {
         if (plan.scenario().topology().partitions() == 0) {
             return new TreeMap<>(); // nothing is recovered
@@ -189,7 +189,7 @@ public record SearchReport(
         return summary.coverage().missing(kinds);
     }
 
-    /// The groups, the gravest first, and the largest of equally grave ones.
+    /// The failure groups, ordered by severity and then by size.
     List<Map.Entry<String, Summary.Group>> groups() {
         return summary.groups().entrySet().stream()
                 .sorted(
@@ -200,7 +200,7 @@ public record SearchReport(
                 .toList();
     }
 
-    /// What was found beside the failures: the worst for users first, and what most runs have.
+    /// The findings that did not fail a run, ordered by severity for users and then by frequency.
     List<Map.Entry<String, Summary.Seen>> found() {
         return summary.found().entrySet().stream()
                 .sorted(
@@ -216,14 +216,14 @@ public record SearchReport(
         return folder(seed) + "/shrunk.yaml";
     }
 
-    /// The command that repeats a reported run.
+    /// The command that reproduces a reported run.
     public String replay(long seed) {
         return plan.replay()
                 + guided.map(it -> Guidance.arguments(it.settings().get(seed)))
                         .orElse(" --seed " + seed);
     }
 
-    /// The line that says how to repeat a run that is not clean.
+    /// The line that explains how to reproduce a run that is not clean.
     private String reproduction(long seed, Optional<Path> directory) {
         if (guided.isEmpty()) {
             return "reproduce: " + replay(seed);
@@ -247,7 +247,7 @@ public record SearchReport(
         return LatencyLog.of(version, summary.measurements());
     }
 
-    /// It as JSON that people can read.
+    /// The report as formatted JSON.
     public String json() {
         var runs =
                 new JsonObject()
@@ -326,13 +326,13 @@ public record SearchReport(
                 .with("replay", replay(seen.seed()));
     }
 
-    /// It on one screen, unless there are many groups.
+    /// The report as terminal text, which fits one screen unless there are many groups.
     public String text() {
         return text(Optional.empty());
     }
 
-    /// @param directory that of the search, for commands that name its files; the stored summary
-    ///   does not depend on it
+    /// @param directory the search's directory, for commands that name its files; the stored
+    ///   summary does not depend on it
     public String text(Optional<Path> directory) {
         var lines = new ArrayList<String>();
         lines.add(headline().word() + "  " + headline().rest());
@@ -437,14 +437,14 @@ public record SearchReport(
         return "    " + (finding.startsWith(name + " ") ? finding : name + ": " + finding);
     }
 
-    /// Earlier releases did not rerun theirs.
+    /// Whether the first failures were rerun in a fresh JVM. Earlier releases did not do this.
     private boolean wereFailuresRerun() {
         return plan.scenario().programs().isPresent()
                 && !firstFailures().isEmpty()
                 && MadeBy.read(version).versions().size() == 1;
     }
 
-    /// Which kinds of faults never hit which phases of recoveries, in a line.
+    /// One line about the fault kinds that never overlapped some recovery phases.
     private String apart() {
         var all =
                 neverHitTogether().entrySet().stream()
@@ -462,13 +462,13 @@ public record SearchReport(
                                 .formatted(Quantity.count(all.size() - 1, "more fault")));
     }
 
-    /// The first line.
+    /// The first line of the report.
     ///
-    /// @param word what came of the search
-    /// @param rest the name of the scenario, and how far the word goes
+    /// @param word the overall result, such as `CLEAN`
+    /// @param rest the scenario name, and any qualification of the result
     record Headline(String word, String rest) {}
 
-    /// What was not finished says so, and is not clean.
+    /// The headline. An interrupted search is marked as such, and never reported as `CLEAN`.
     Headline headline() {
         var name = plan.scenario().name();
         var verdict = exitCode() == 0 ? "CLEAN" : hasFailures() ? "FAILURES" : "INCONCLUSIVE";
@@ -496,7 +496,8 @@ public record SearchReport(
         return plan.seeds().count() == 1 && summary.runs() == 1;
     }
 
-    /// Which they were. A number by itself is one seed, which may not be what was meant by it.
+    /// Describes the seeds that were run. A bare number in `--seeds` is one seed, which may not be
+    /// what the user meant.
     String seeds() {
         if (!isOneSeed()) {
             return "%s (%s counted): %s"
@@ -538,14 +539,16 @@ public record SearchReport(
                         .formatted(ends.toArray());
     }
 
-    /// @param isLong whether it quotes a program, or ends with a remedy
+    /// Truncates a finding.
+    ///
+    /// @param isLong whether the finding quotes a program or ends with a remedy, and gets more room
     private static String brokenOff(String exact, boolean isLong) {
         var sentence = Quantity.inMilliseconds(exact);
         int most = isLong ? 3 * BROKEN_OFF : BROKEN_OFF;
         return sentence.length() <= most ? sentence : sentence.substring(0, most) + " …";
     }
 
-    /// What something does to users, by the name of the diagnosis or the promise.
+    /// The severity for users of a finding, given the name of its diagnosis or guarantee.
     private static Harm harmOf(String name) {
         return Diagnosis.named(name)
                 .map(kind -> kind.harm(name.replaceFirst("^[^{]*\\{?([^}]*)}?$", "$1")))

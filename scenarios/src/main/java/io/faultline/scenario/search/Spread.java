@@ -12,19 +12,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How a metric varies from run to run. Each run has one number: the longest of its times, or what
-/// was counted in it.
+/// The distribution of one metric across the runs of a search. Each run contributes one value: its
+/// longest duration, or its count, ratio or rate.
 ///
-/// @param scale what the numbers are
-/// @param values those of all runs, in units of the scale
-/// @param most the greatest of them
-/// @param seed the lowest seed of a run with the greatest
+/// @param scale whether the values are durations, fractions or plain numbers
+/// @param values the values of all runs
+/// @param most the maximum value
+/// @param seed the lowest seed of a run with the maximum value
 record Spread(Scale scale, Samples values, long most, long seed) {
 
-    /// A share, and a number that may have a fraction, are whole numbers of these parts.
+    /// The fixed-point factor: fractions and plain numbers are stored in millionths.
     private static final double PARTS = 1e6;
 
-    /// That of one run; nothing if there was nothing to measure.
+    /// The distribution of a single run; empty if the run measured nothing.
     static Optional<Spread> of(long seed, Measurement found) {
         if (found.isEmpty()) {
             return Optional.empty();
@@ -49,7 +49,7 @@ record Spread(Scale scale, Samples values, long most, long seed) {
         };
     }
 
-    /// That of all runs together, in whatever order they come.
+    /// Merges distributions; the result does not depend on their order.
     static Spread merge(List<Spread> parts) {
         var first =
                 parts.stream()
@@ -66,7 +66,7 @@ record Spread(Scale scale, Samples values, long most, long seed) {
         return values.percentile(0) < most;
     }
 
-    /// One of the numbers as people write it.
+    /// Formats a value for display.
     String text(long value) {
         return scale.text(scale == Scale.TIME ? value : value / PARTS);
     }

@@ -12,25 +12,26 @@ import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.Stream;
 
-/// What was measured in many runs: how long things took in all of them together, and what was
-/// counted in some runs and not in others. Each row names the seed with the most of it.
+/// Renders the metric distribution tables of a search's HTML report: durations pooled over all
+/// runs, and per-run counts that vary between seeds. Each row has a histogram and names the seed
+/// with the maximum.
 ///
-/// @param summary what is known of the runs
+/// @param summary the aggregated results of the runs
 record SpreadTables(Summary summary) {
 
     private static final int BINS = 40;
 
-    /// The greatest time on an axis is so many times the least that can be told from nothing.
+    /// The ratio between the two ends of the logarithmic time axis.
     private static final double REACH = 1e4;
 
     private static final List<String> TIMES = List.of("Median", "p99", "Max");
     private static final List<String> NUMBERS = List.of("Min", "Median", "Max");
 
-    /// What is drawn of one metric.
+    /// The table row of one metric.
     ///
-    /// @param texts in the columns of numbers
-    /// @param seed of a run with the greatest of them
-    /// @param counts how often there is what, from the least to the most
+    /// @param texts the cells of the numeric columns
+    /// @param seed the seed of a run with the maximum
+    /// @param counts the histogram bins, in ascending order of value
     private record Row(String name, List<String> texts, long seed, long[] counts) {}
 
     void write(Html html) {
@@ -99,7 +100,7 @@ record SpreadTables(Summary summary) {
                 .allMatch(metric -> metric.isLatency() && metric.isDrawn());
     }
 
-    /// The longest of all times.
+    /// The longest duration of any metric, which ends the shared axis.
     private long axis() {
         return summary.measurements().values().stream()
                 .filter(found -> found instanceof Samples samples && !samples.isEmpty())
@@ -133,7 +134,7 @@ record SpreadTables(Summary summary) {
                 bins(values, value -> (value - low) / width));
     }
 
-    /// @param place where on its axis a value is, from 0 to 1
+    /// @param place maps a value to its position on the axis, from 0 to 1
     private static long[] bins(Samples samples, LongToDoubleFunction place) {
         long[] bins = new long[BINS];
         samples.counts()
